@@ -89,7 +89,7 @@ is_archived() {
 # runs the daily commands to find the classes that they need, and archives them; without an archive a start is only slower
 dump() {
   # shellcheck disable=SC2086 # options are words
-  set -- $quick $permissions -Ddrover.home="$home" -cp "$jar" "${training_class:-dev.drover.cli.ClassArchiveTraining}" "$cache"
+  set -- $quick $permissions -Ddrover.home="$home" -cp "$jar" "dev.drover.cli.training.${training_class:-ClassArchiveTraining}" "$cache"
   if [ "$version" -ge 25 ]; then
     # also contains linked classes
     "$java" -XX:AOTCacheOutput="$archive.part" "$@"

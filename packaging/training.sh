@@ -25,7 +25,7 @@ confined_java() {
 train() {
   work=$(mktemp -d "$cache/training.XXXXXX") || return
   (
-    real_java=$java java=confined_java training_class=dev.drover.cli.training.$1 cache=$work archive=$work/archive
+    real_java=$java java=confined_java training_class=$1 cache=$work archive=$work/archive
     dump
   ) && mv -f "$work/archive" "$2"
   trained=$?

@@ -182,7 +182,7 @@ public final class Drover implements Runnable {
   }
 
   /** Prints the status or an error, and returns the exit code. */
-  static int run(MinimalStatusClient client, PrintWriter out, PrintWriter err) {
+  public static int run(MinimalStatusClient client, PrintWriter out, PrintWriter err) {
     try {
       return client.run(out, err);
     } catch (IOException | InputException | RuntimeException | Error failure) {

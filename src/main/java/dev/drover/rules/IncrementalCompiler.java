@@ -1,6 +1,5 @@
 package dev.drover.rules;
 
-import dev.drover.rules.RulePrecompiler.PrecompiledRules;
 import dev.drover.rules.compiler.CompiledRules;
 import dev.drover.rules.compiler.RuleClassLoader;
 import dev.drover.rules.compiler.RuleCompiler;

@@ -1,6 +1,5 @@
 package dev.drover.rules;
 
-import dev.drover.rules.RulePrecompiler.PrecompiledRules;
 import dev.drover.rules.compiler.RuleCompiler;
 import dev.drover.rules.compiler.RuleCompiler.Strictness;
 import dev.drover.rules.compiler.RuleParts;

@@ -1,6 +1,5 @@
 package dev.drover.rules;
 
-import dev.drover.rules.RulePrecompiler.PrecompiledRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.model.sample.Isolate;
 import dev.drover.model.sample.Seen;
 import dev.drover.model.sample.Usable;
-import dev.drover.rules.RulePrecompiler.PrecompiledRules;
 import dev.drover.rules.compiler.RuleCompiler.Strictness;
 import dev.drover.rules.source.RuleFolder;
 import java.nio.file.Path;

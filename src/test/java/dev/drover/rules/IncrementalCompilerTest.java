@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drover.model.fact.CurrentTime;
 import dev.drover.rules.IncrementalCompiler.Result;
-import dev.drover.rules.RulePrecompiler.PrecompiledRules;
 import dev.drover.rules.compiler.RuleCompiler.Strictness;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;

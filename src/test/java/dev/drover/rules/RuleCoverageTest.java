@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.model.sample.Seen;
-import dev.drover.rules.RulePrecompiler.PrecompiledRules;
 import dev.drover.rules.compiler.RuleConditions;
 import dev.drover.rules.compiler.RuleConditions.WrittenCondition;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;

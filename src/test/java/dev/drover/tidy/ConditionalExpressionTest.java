@@ -36,6 +36,7 @@ class ConditionalExpressionTest {
   @Test
   void mainCodeHasOnlySimpleConditionalExpressions() throws IOException {
     assertThat(findViolations(Path.of("src/main/java"))).isEmpty();
+    assertThat(findViolations(Path.of("src/build/java"))).isEmpty();
   }
 
   @Test

@@ -34,15 +34,13 @@ class TidyTest {
 
   private static final String MARKS = String.join("|", "TO" + "DO", "FIX" + "ME", "X" + "XX");
   private static final String MAIN = "src/main/java/dev/drover/";
+  private static final String SOURCES = "src/(main|build)/java/.*";
 
   private static final List<Ban> BANS =
       List.of(
           new Ban(".*", "\\b(" + MARKS + ")\\b", "do it, or leave it out"),
           new Ban(".*\\.(java|drl)", "\\t", "indent with spaces"),
-          new Ban(
-              MAIN + "(?!cli|rules/RulePrecompiler|daemon).*",
-              "System\\.(out|err)\\b",
-              "return it; cli prints"),
+          new Ban(MAIN + "(?!cli|daemon).*", "System\\.(out|err)\\b", "return it; cli prints"),
           new Ban(
               "src/main/.*",
               "Maybe |\\b(is|was) meant\\b",
@@ -51,18 +49,16 @@ class TidyTest {
               "src/main/.*",
               "(\"|\\\\n|%n)(Warning|Hint|drover): [^%]",
               "write `warning:` or `hint:`; Diagnostics adds `error:`"),
-          new Ban(MAIN + ".*", "printStackTrace\\(\\)", "throw it, or say it to people"),
+          new Ban(SOURCES, "printStackTrace\\(\\)", "throw it, or say it to people"),
           new Ban(
-              MAIN + ".*",
-              "@SuppressWarnings\\(\"(all|unchecked|rawtypes)",
-              "give it the right type"),
+              SOURCES, "@SuppressWarnings\\(\"(all|unchecked|rawtypes)", "give it the right type"),
           new Ban(
               "src/test/.*",
               "Thread\\.sleep",
               "wait for what is to happen, or use a virtual clock"),
           new Ban(".*\\.java", "^import (static )?[\\w.]+\\.\\*;", "import what is used"),
           new Ban(
-              MAIN + ".*",
+              SOURCES,
               "\"(no-quorum-policy|on-fail|symmetric-cluster)\"\\.equals|\\.equals\\(.*options\\(\\)\\.get",
               "a rule reads options"),
           new Ban(
@@ -75,7 +71,7 @@ class TidyTest {
               "(equals\\(|case )\"(start|stop)\"|\"(start|stop)\"\\.equals|\\btask(\\(\\))?\\.equals\\(\"",
               "compare with a Task"),
           new Ban(
-              MAIN + ".*",
+              SOURCES,
               "\"\\w+\"\\.equals\\(.*(membershipStatus|daemonStatus|\\.join\\(\\)|\\.expected\\(\\))",
               "ask NodeState, as in belongsToCluster()"),
           new Ban(

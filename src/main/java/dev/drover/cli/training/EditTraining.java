@@ -1,6 +1,5 @@
 package dev.drover.cli.training;
 
-import dev.drover.cli.ClassArchiveTraining;
 import dev.drover.cli.Drover;
 import dev.drover.cli.common.RulesTrialProcess;
 import dev.drover.daemon.rules.RulesTrial;

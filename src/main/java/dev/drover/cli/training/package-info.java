@@ -1,4 +1,4 @@
-/** Runs the code whose classes the packages archive in addition to those of daily commands. */
+/** Runs the code whose classes the launcher archives, at an installation or at the first start. */
 @NullMarked
 package dev.drover.cli.training;
 

@@ -13,7 +13,6 @@ import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -57,8 +56,6 @@ public final class CommandSocketServer implements AutoCloseable {
 
   /** Further clients use the network. */
   private static final int MAX_CLIENTS = 16;
-
-  private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(10);
 
   /** Longer than a client waits. */
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(80);
@@ -117,29 +114,26 @@ public final class CommandSocketServer implements AutoCloseable {
 
   private void serve(SocketChannel channel) {
     try (channel;
-        SocketConversation client = new SocketConversation(channel)) {
+        AcceptedClient client = new AcceptedClient(channel)) {
       X509Certificate[] chain =
-          PemReader.parseCertificates(
-                  file, client.receive(CLIENT_TIMEOUT).get(0).getBytes(StandardCharsets.UTF_8))
+          PemReader.parseCertificates(file, client.receiveCertificate())
               .toArray(X509Certificate[]::new);
       authority.checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
       PeerIdentity operator = PeerIdentity.of(chain[0]);
       if (!operator.role().isOperator() || admission.rejectionReason(operator) != null) {
         return;
       }
-      if (!Boolean.TRUE.equals(await(handler::checkLeader, CLIENT_TIMEOUT))) {
+      if (!Boolean.TRUE.equals(await(handler::checkLeader, AcceptedClient.TIMEOUT))) {
         return;
       }
-      client.send(CommandSocket.GREETING, CLIENT_TIMEOUT);
-      CommandRequest command =
-          CommandSocket.decodeRequest(operator.name(), client.receive(CLIENT_TIMEOUT));
+      CommandRequest command = client.admit(operator.name());
       Instant certificateTime = CertificateIssuer.creationTime(chain[0]);
       CommandResponse response =
           await(
               respond -> handler.handleLocalCommand(operator, certificateTime, command, respond),
               RESPONSE_TIMEOUT);
       if (response != null) {
-        client.send(CommandSocket.encode(response), CLIENT_TIMEOUT);
+        client.respond(response);
       }
     } catch (IOException | GeneralSecurityException rejected) {
       // The client reports the failure, or tries the network.

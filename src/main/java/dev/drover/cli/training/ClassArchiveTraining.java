@@ -1,5 +1,6 @@
-package dev.drover.cli;
+package dev.drover.cli.training;
 
+import dev.drover.cli.Drover;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.DurableFiles;

@@ -1,5 +1,6 @@
-package dev.drover.cli;
+package dev.drover.cli.training;
 
+import dev.drover.cli.Drover;
 import dev.drover.cli.common.ColorWriter;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.status.MinimalStatusClient;
@@ -11,7 +12,6 @@ import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.protocol.ResponseData.CommittedChange;
 import dev.drover.protocol.ResponseData.ConfigurationState;
 import dev.drover.protocol.socket.CommandSocket;
-import dev.drover.protocol.socket.TrainingSocketServer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;

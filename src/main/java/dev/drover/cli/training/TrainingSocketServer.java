@@ -1,14 +1,15 @@
-package dev.drover.protocol.socket;
+package dev.drover.cli.training;
 
 import dev.drover.format.DaemonThreads;
 import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.socket.AcceptedClient;
+import dev.drover.protocol.socket.CommandSocket;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.time.Duration;
 import java.util.function.Function;
 
 /**
@@ -16,8 +17,6 @@ import java.util.function.Function;
  * can run commands without a daemon. It admits every client, and carries out nothing.
  */
 public final class TrainingSocketServer implements AutoCloseable {
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
   private final Function<CommandRequest, CommandResponse> responses;
   private final ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
 
@@ -43,11 +42,9 @@ public final class TrainingSocketServer implements AutoCloseable {
     try (server) {
       while (true) {
         try (SocketChannel channel = server.accept();
-            SocketConversation client = new SocketConversation(channel)) {
-          client.receive(TIMEOUT);
-          client.send(CommandSocket.GREETING, TIMEOUT);
-          CommandRequest request = CommandSocket.decodeRequest("training", client.receive(TIMEOUT));
-          client.send(CommandSocket.encode(responses.apply(request)), TIMEOUT);
+            AcceptedClient client = new AcceptedClient(channel)) {
+          client.receiveCertificate();
+          client.respond(responses.apply(client.admit("training")));
         }
       }
     } catch (IOException closed) {

@@ -28,6 +28,8 @@ import org.objectweb.asm.Type;
  *
  * <p>Without this, the virtual machine builds these methods from method handles at each start,
  * because a class data archive does not keep them. The generated methods behave alike.
+ *
+ * <p>A class is rewritten only once, so run {@code mvn clean} after you change this generator.
  */
 final class RecordMethodGenerator {
   private static final String OBJECT_METHODS = "java/lang/runtime/ObjectMethods";
