@@ -53,6 +53,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <ratis.version>3.3.0</ratis.version>
     <dbus.version>5.2.2</dbus.version>
+    <packager.version>0.21.0</packager.version>
     <junit.version>6.1.3</junit.version>
     <surefire.version>3.5.4</surefire.version>
     <!-- The parsers of Cucumber 8 have other signatures: built with them, Drover would fail in projects with Cucumber 7. -->
@@ -278,6 +279,20 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+
+    <!-- only to compile the build steps; the profile `packaging` runs them with this library's dependencies -->
+    <dependency>
+      <groupId>org.eclipse.packager</groupId>
+      <artifactId>packager-rpm</artifactId>
+      <version>${packager.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
 
     <!-- tests -->
@@ -673,84 +688,12 @@
       </build>
     </profile>
     <profile>
-      <!-- `-Ppackaging` adds the three packages, their documents, and the tests of their contents. -->
+      <!-- `-Ppackaging` adds the three packages, their documents, and the tests of their contents. `packaging/stage` lists
+           the installed files. -->
       <id>packaging</id>
-      <properties>
-        <unpacked>${project.build.directory}/package/unpacked/drover-${project.version}</unpacked>
-      </properties>
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <version>3.1.0</version>
-            <executions>
-              <execution>
-                <id>folder-for-completion</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <mkdir dir="${project.build.directory}/completion"/>
-                  </target>
-                </configuration>
-              </execution>
-              <execution>
-                <id>documents-for-package</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <property name="documents" location="${project.build.directory}/package"/>
-                    <delete dir="${documents}"/>
-                    <concat destfile="${documents}/completion/drover" fixlastline="true">
-                      <file file="${project.build.directory}/completion/drover.bash"/>
-                      <file file="packaging/completion/names.bash"/>
-                    </concat>
-                    <!-- shells read this file and do not run it -->
-                    <replaceregexp file="${documents}/completion/drover" match="\A#!.*\n" replace=""/>
-                    <copy file="packaging/completion/_drover" todir="${documents}/completion"/>
-                    <copy todir="${documents}/man/man1">
-                      <fileset dir="${project.build.directory}/man"/>
-                    </copy>
-                    <!-- the libraries' notices and the SBOM; fails if a library has no notice -->
-                    <java sourcefile="packaging/third-party/ThirdPartyDocuments.java" classpathref="maven.runtime.classpath"
-                          fork="true" failonerror="true">
-                      <jvmarg value="-XX:TieredStopAtLevel=1"/>
-                      <arg file="packaging/third-party"/>
-                      <arg file="${documents}"/>
-                      <arg value="${project.version}"/>
-                    </java>
-                    <!-- the scripts of both packages get the functions that they share -->
-                    <loadfile property="functions" srcFile="packaging/maintainer-functions.sh"/>
-                    <copy todir="${documents}">
-                      <fileset dir="packaging" includes="debian/*,rpm/*"/>
-                      <filterset>
-                        <filter token="FUNCTIONS" value="${functions}"/>
-                      </filterset>
-                    </copy>
-                    <!-- Debian wants a changelog in its own format; its date is fixed, too -->
-                    <concat destfile="${documents}/changelog" fixlastline="true">drover (${project.version}) stable; urgency=medium
-
-  * CHANGELOG.md in this folder lists the changes.
-
- -- The Drover developers &lt;developers@drover.invalid&gt;  Wed, 01 Jan 2025 00:00:00 +0000
-</concat>
-                    <apply executable="gzip" parallel="true" failonerror="true">
-                      <arg value="-9n"/>
-                      <fileset dir="${documents}" includes="man/**,changelog"/>
-                    </apply>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <!-- the commands describe themselves: AsciiDoc for the man pages, and completion for a shell -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <dependencies>
@@ -758,6 +701,11 @@
                 <groupId>info.picocli</groupId>
                 <artifactId>picocli-codegen</artifactId>
                 <version>${picocli.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>org.eclipse.packager</groupId>
+                <artifactId>packager-rpm</artifactId>
+                <version>${packager.version}</version>
               </dependency>
             </dependencies>
             <executions>
@@ -772,12 +720,13 @@
                   <arguments>
                     <argument>--force</argument>
                     <argument>--name=drover</argument>
-                    <argument>--completionScript=${project.build.directory}/completion/drover.bash</argument>
+                    <argument>--completionScript=${project.build.directory}/completion.bash</argument>
                     <argument>dev.drover.cli.Drover</argument>
                   </arguments>
                 </configuration>
               </execution>
               <execution>
+                <!-- writes AsciiDoc for the man pages -->
                 <id>describe-commands</id>
                 <phase>prepare-package</phase>
                 <goals>
@@ -789,6 +738,44 @@
                   <arguments>
                     <argument>--outdir=${project.build.directory}/man-source</argument>
                     <argument>dev.drover.cli.Drover</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>stage</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/packaging/stage</executable>
+                  <environmentVariables>
+                    <JAVA_HOME>${java.home}</JAVA_HOME>
+                  </environmentVariables>
+                  <arguments>
+                    <argument>${project.version}</argument>
+                    <argument>${project.build.outputTimestamp}</argument>
+                    <classpath/>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>rpm-package</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>java</goal>
+                </goals>
+                <configuration>
+                  <mainClass>dev.drover.packaging.RpmPackage</mainClass>
+                  <includePluginDependencies>true</includePluginDependencies>
+                  <additionalClasspathElements>
+                    <element>${steps.classes}</element>
+                  </additionalClasspathElements>
+                  <arguments>
+                    <argument>${project.build.directory}/package/rpm</argument>
+                    <argument>${project.build.directory}</argument>
+                    <argument>${project.version}</argument>
+                    <argument>${project.build.outputTimestamp}</argument>
                   </arguments>
                 </configuration>
               </execution>
@@ -825,49 +812,6 @@
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-assembly-plugin</artifactId>
-            <version>3.7.1</version>
-            <executions>
-              <execution>
-                <id>archive</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>single</goal>
-                </goals>
-                <configuration>
-                  <finalName>drover-${project.version}</finalName>
-                  <appendAssemblyId>false</appendAssemblyId>
-                  <attach>false</attach>
-                  <tarLongFileMode>posix</tarLongFileMode>
-                  <descriptors>
-                    <descriptor>packaging/archive.xml</descriptor>
-                  </descriptors>
-                </configuration>
-              </execution>
-              <execution>
-                <!-- the same files as a directory, because the RPM's plugin reads no archive -->
-                <id>unpacked-archive</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>single</goal>
-                </goals>
-                <configuration>
-                  <outputDirectory>${project.build.directory}/package</outputDirectory>
-                  <finalName>unpacked</finalName>
-                  <appendAssemblyId>false</appendAssemblyId>
-                  <attach>false</attach>
-                  <formats>
-                    <format>dir</format>
-                  </formats>
-                  <descriptors>
-                    <descriptor>packaging/archive.xml</descriptor>
-                  </descriptors>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
             <groupId>org.vafer</groupId>
             <artifactId>jdeb</artifactId>
             <version>1.15</version>
@@ -880,471 +824,15 @@
                 </goals>
                 <configuration>
                   <deb>${project.build.directory}/drover_[[version]]_all.deb</deb>
-                  <controlDir>${project.build.directory}/package/debian</controlDir>
+                  <controlDir>${project.build.directory}/package/debian/control</controlDir>
                   <attach>false</attach>
                   <compression>gzip</compression>
                   <dataSet>
                     <data>
-                      <src>${project.build.directory}/drover-${project.version}.tar.gz</src>
+                      <src>${project.build.directory}/package/debian/root.tar</src>
                       <type>archive</type>
-                      <includes>drover-*/drover.jar,drover-*/lib/**,drover-*/rules/**,drover-*/scenarios/**,drover-*/features/**</includes>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/usr/share/drover</prefix>
-                        <strip>1</strip>
-                        <filemode>644</filemode>
-                        <user>root</user>
-                        <group>root</group>
-                      </mapper>
-                    </data>
-                    <data>
-                      <src>packaging/drover</src>
-                      <type>file</type>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/usr/share/drover</prefix>
-                        <filemode>755</filemode>
-                        <user>root</user>
-                        <group>root</group>
-                      </mapper>
-                    </data>
-                    <data>
-                      <type>link</type>
-                      <linkName>/usr/bin/drover</linkName>
-                      <linkTarget>../share/drover/drover</linkTarget>
-                      <symlink>true</symlink>
-                    </data>
-                    <data>
-                      <type>link</type>
-                      <linkName>/usr/share/drover/cache</linkName>
-                      <linkTarget>/var/cache/drover</linkTarget>
-                      <symlink>true</symlink>
-                    </data>
-                    <data>
-                      <src>packaging/default</src>
-                      <type>file</type>
-                      <dst>drover</dst>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/etc/default</prefix>
-                        <filemode>644</filemode>
-                        <user>root</user>
-                        <group>root</group>
-                      </mapper>
-                    </data>
-                    <data>
-                      <src>packaging/drover.service</src>
-                      <type>file</type>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/usr/lib/systemd/system</prefix>
-                        <filemode>644</filemode>
-                        <user>root</user>
-                        <group>root</group>
-                      </mapper>
-                    </data>
-                    <data>
-                      <src>packaging/podman-scope.conf</src>
-                      <type>file</type>
-                      <dst>drover.conf</dst>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/usr/lib/systemd/system/libpod-.scope.d</prefix>
-                        <filemode>644</filemode>
-                        <user>root</user>
-                        <group>root</group>
-                      </mapper>
-                    </data>
-                    <data>
-                      <src>packaging/ocf/resource.d/drover/pgsql-rejoin</src>
-                      <type>file</type>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/usr/lib/ocf/resource.d/drover</prefix>
-                        <filemode>755</filemode>
-                        <user>root</user>
-                        <group>root</group>
-                      </mapper>
-                    </data>
-                    <data>
-                      <src>packaging/ocf/lib/drover/pgsql-check</src>
-                      <type>file</type>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/usr/lib/ocf/lib/drover</prefix>
-                        <filemode>755</filemode>
-                        <user>root</user>
-                        <group>root</group>
-                      </mapper>
-                    </data>
-                    <data>
-                      <src>packaging/ocf/lib/drover/pgsql-repair</src>
-                      <type>file</type>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/usr/lib/ocf/lib/drover</prefix>
-                        <filemode>755</filemode>
-                        <user>root</user>
-                        <group>root</group>
-                      </mapper>
-                    </data>
-                    <data>
-                      <src>packaging/ocf/lib/drover/pgsql-setup</src>
-                      <type>file</type>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/usr/lib/ocf/lib/drover</prefix>
-                        <filemode>755</filemode>
-                        <user>root</user>
-                        <group>root</group>
-                      </mapper>
-                    </data>
-                    <data>
-                      <src>packaging/ocf/lib/drover</src>
-                      <type>directory</type>
-                      <includes>*.sh,*.xml</includes>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/usr/lib/ocf/lib/drover</prefix>
-                        <filemode>644</filemode>
-                        <user>root</user>
-                        <group>root</group>
-                      </mapper>
-                    </data>
-                    <data>
-                      <src>packaging/firewalld-service.xml</src>
-                      <type>file</type>
-                      <dst>drover.xml</dst>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/usr/lib/firewalld/services</prefix>
-                        <filemode>644</filemode>
-                        <user>root</user>
-                        <group>root</group>
-                      </mapper>
-                    </data>
-                    <data>
-                      <src>${project.build.directory}/package/man</src>
-                      <type>directory</type>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/usr/share/man</prefix>
-                        <filemode>644</filemode>
-                        <user>root</user>
-                        <group>root</group>
-                      </mapper>
-                    </data>
-                    <data>
-                      <src>${project.build.directory}/package/completion/drover</src>
-                      <type>file</type>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/usr/share/bash-completion/completions</prefix>
-                        <filemode>644</filemode>
-                        <user>root</user>
-                        <group>root</group>
-                      </mapper>
-                    </data>
-                    <data>
-                      <src>${project.build.directory}/package/completion/_drover</src>
-                      <type>file</type>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/usr/share/zsh/vendor-completions</prefix>
-                        <filemode>644</filemode>
-                        <user>root</user>
-                        <group>root</group>
-                      </mapper>
-                    </data>
-                    <data>
-                      <src>${project.build.directory}/drover-${project.version}.tar.gz</src>
-                      <type>archive</type>
-                      <includes>drover-*/README.md,drover-*/NOTICE,drover-*/THIRD-PARTY-NOTICES,drover-*/drover.cdx.json,drover-*/CHANGELOG.md,drover-*/SECURITY.md,drover-*/docs/**,drover-*/packaging/ansible/**,drover-*/packaging/*.json,drover-*/packaging/*.yaml</includes>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/usr/share/doc/drover</prefix>
-                        <strip>1</strip>
-                        <filemode>644</filemode>
-                        <user>root</user>
-                        <group>root</group>
-                      </mapper>
-                    </data>
-                    <data>
-                      <src>${project.build.directory}/package/changelog.gz</src>
-                      <type>file</type>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/usr/share/doc/drover</prefix>
-                        <filemode>644</filemode>
-                        <user>root</user>
-                        <group>root</group>
-                      </mapper>
-                    </data>
-                    <data>
-                      <src>packaging/copyright</src>
-                      <type>file</type>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/usr/share/doc/drover</prefix>
-                        <filemode>644</filemode>
-                        <user>root</user>
-                        <group>root</group>
-                      </mapper>
-                    </data>
-                    <data>
-                      <src>packaging/lintian-overrides</src>
-                      <type>file</type>
-                      <dst>drover</dst>
-                      <mapper>
-                        <type>perm</type>
-                        <prefix>/usr/share/lintian/overrides</prefix>
-                        <filemode>644</filemode>
-                        <user>root</user>
-                        <group>root</group>
-                      </mapper>
-                    </data>
-                    <data>
-                      <type>link</type>
-                      <linkName>/usr/share/doc/drover/rules</linkName>
-                      <linkTarget>../../drover/rules</linkTarget>
-                      <symlink>true</symlink>
-                    </data>
-                    <data>
-                      <type>link</type>
-                      <linkName>/usr/share/doc/drover/features</linkName>
-                      <linkTarget>../../drover/features</linkTarget>
-                      <symlink>true</symlink>
-                    </data>
-                    <data>
-                      <type>link</type>
-                      <linkName>/usr/share/doc/drover/scenarios</linkName>
-                      <linkTarget>../../drover/scenarios</linkTarget>
-                      <symlink>true</symlink>
                     </data>
                   </dataSet>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <!-- writes the RPM in Java, without rpmbuild; PackageIT compares it with the Debian package -->
-            <groupId>de.dentrassi.maven</groupId>
-            <artifactId>rpm</artifactId>
-            <version>1.13.0</version>
-            <executions>
-              <execution>
-                <id>rpm-package</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>rpm</goal>
-                </goals>
-                <configuration>
-                  <attach>false</attach>
-                  <!-- a snapshot is VERSION-0.snapshot, which is older than the release VERSION-1 -->
-                  <snapshotBuildId>snapshot</snapshotBuildId>
-                  <!-- the build machine's name would make the package differ between machines -->
-                  <evalHostname>false</evalHostname>
-                  <skipSigning>true</skipSigning>
-                  <fileDigestAlgorithm>SHA-256</fileDigestAlgorithm>
-                  <naming>
-                    <defaultFormat>DEFAULT</defaultFormat>
-                  </naming>
-                  <summary>Cluster manager whose decisions are rules</summary>
-                  <description>Drover keeps services running on a small group of machines. It decides what
-runs where, in which order, and which machine must be fenced first. It reads
-its own YAML files and the CIB of Pacemaker, and runs the same resource agents
-and fence agents.</description>
-                  <packager>The Drover developers &lt;developers@drover.invalid&gt;</packager>
-                  <requires>
-                    <!-- only the default Java provides `java-headless`, and that is older than 17 on RHEL 8 and 9 -->
-                    <require>
-                      <name>(java-17-headless or java-21-headless or java-25-headless)</name>
-                    </require>
-                    <require>
-                      <name>rpmlib(RichDependencies)</name>
-                      <version>4.12.0-1</version>
-                      <flags>
-                        <flag>RPMLIB</flag>
-                        <flag>LESS</flag>
-                        <flag>EQUAL</flag>
-                      </flags>
-                    </require>
-                    <require>coreutils</require>
-                    <require>sed</require>
-                    <!-- its package is `shadow-utils` on RHEL, and `shadow` on SUSE -->
-                    <require>/usr/sbin/useradd</require>
-                    <require>systemd</require>
-                    <require>util-linux</require>
-                  </requires>
-                  <recommends>
-                    <recommend>fence-agents-all</recommend>
-                    <!-- only owns a directory, so a distribution without it can install Drover, too -->
-                    <recommend>firewalld-filesystem</recommend>
-                    <recommend>ipmitool</recommend>
-                    <recommend>resource-agents</recommend>
-                  </recommends>
-                  <beforeInstallation>
-                    <file>${project.build.directory}/package/rpm/pre</file>
-                  </beforeInstallation>
-                  <afterInstallation>
-                    <file>${project.build.directory}/package/rpm/post</file>
-                  </afterInstallation>
-                  <beforeRemoval>
-                    <file>${project.build.directory}/package/rpm/preun</file>
-                  </beforeRemoval>
-                  <afterRemoval>
-                    <file>${project.build.directory}/package/rpm/postun</file>
-                  </afterRemoval>
-                  <afterTransaction>
-                    <file>${project.build.directory}/package/rpm/posttrans</file>
-                  </afterTransaction>
-                  <!-- the directories that the package owns, with those below them -->
-                  <generateIntermediateDirectories>
-                    <directory>/usr/lib/ocf/lib/drover</directory>
-                    <directory>/usr/lib/ocf/resource.d/drover</directory>
-                    <directory>/usr/lib/systemd/system/libpod-.scope.d</directory>
-                    <directory>/usr/share/doc/drover</directory>
-                    <directory>/usr/share/drover</directory>
-                    <directory>/usr/share/licenses/drover</directory>
-                    <directory>/usr/share/zsh</directory>
-                  </generateIntermediateDirectories>
-                  <entries>
-                    <entry>
-                      <name>/usr/share/drover</name>
-                      <collect>
-                        <from>${unpacked}</from>
-                        <includes>
-                          <include>drover.jar</include>
-                          <include>lib/**</include>
-                          <include>rules/**</include>
-                          <include>scenarios/**</include>
-                          <include>features/**</include>
-                        </includes>
-                      </collect>
-                    </entry>
-                    <entry>
-                      <name>/usr/share/drover/drover</name>
-                      <file>${unpacked}/drover</file>
-                      <mode>755</mode>
-                    </entry>
-                    <entry>
-                      <name>/usr/bin/drover</name>
-                      <linkTo>../share/drover/drover</linkTo>
-                      <mode>777</mode>
-                    </entry>
-                    <entry>
-                      <name>/usr/share/drover/cache</name>
-                      <linkTo>/var/cache/drover</linkTo>
-                      <mode>777</mode>
-                    </entry>
-                    <entry>
-                      <name>/var/cache/drover</name>
-                      <directory>true</directory>
-                    </entry>
-                    <entry>
-                      <name>/etc/sysconfig/drover</name>
-                      <file>packaging/default</file>
-                      <configuration>true</configuration>
-                      <noreplace>true</noreplace>
-                    </entry>
-                    <entry>
-                      <name>/usr/lib/systemd/system/drover.service</name>
-                      <file>packaging/drover.service</file>
-                    </entry>
-                    <entry>
-                      <name>/usr/lib/systemd/system/libpod-.scope.d/drover.conf</name>
-                      <file>packaging/podman-scope.conf</file>
-                    </entry>
-                    <entry>
-                      <name>/usr/lib/ocf/resource.d/drover/pgsql-rejoin</name>
-                      <file>packaging/ocf/resource.d/drover/pgsql-rejoin</file>
-                      <mode>755</mode>
-                    </entry>
-                    <entry>
-                      <name>/usr/lib/ocf/lib/drover/pgsql-check</name>
-                      <file>packaging/ocf/lib/drover/pgsql-check</file>
-                      <mode>755</mode>
-                    </entry>
-                    <entry>
-                      <name>/usr/lib/ocf/lib/drover/pgsql-repair</name>
-                      <file>packaging/ocf/lib/drover/pgsql-repair</file>
-                      <mode>755</mode>
-                    </entry>
-                    <entry>
-                      <name>/usr/lib/ocf/lib/drover/pgsql-setup</name>
-                      <file>packaging/ocf/lib/drover/pgsql-setup</file>
-                      <mode>755</mode>
-                    </entry>
-                    <entry>
-                      <name>/usr/lib/ocf/lib/drover</name>
-                      <collect>
-                        <from>${unpacked}/packaging/ocf/lib/drover</from>
-                        <includes>
-                          <include>*.sh</include>
-                          <include>*.xml</include>
-                        </includes>
-                      </collect>
-                    </entry>
-                    <entry>
-                      <name>/usr/lib/firewalld/services/drover.xml</name>
-                      <file>packaging/firewalld-service.xml</file>
-                    </entry>
-                    <entry>
-                      <name>/usr/share/man/man1</name>
-                      <collect>
-                        <from>${unpacked}/man/man1</from>
-                      </collect>
-                      <documentation>true</documentation>
-                    </entry>
-                    <entry>
-                      <name>/usr/share/bash-completion/completions/drover</name>
-                      <file>${unpacked}/completion/drover</file>
-                    </entry>
-                    <entry>
-                      <name>/usr/share/zsh/site-functions/_drover</name>
-                      <file>${unpacked}/completion/_drover</file>
-                    </entry>
-                    <entry>
-                      <name>/usr/share/doc/drover</name>
-                      <collect>
-                        <from>${unpacked}</from>
-                        <includes>
-                          <include>README.md</include>
-                          <include>CHANGELOG.md</include>
-                          <include>SECURITY.md</include>
-                          <include>NOTICE</include>
-                          <include>THIRD-PARTY-NOTICES</include>
-                          <include>drover.cdx.json</include>
-                          <include>docs/**</include>
-                          <include>packaging</include>
-                          <include>packaging/ansible/**</include>
-                          <include>packaging/*.json</include>
-                          <include>packaging/*.yaml</include>
-                        </includes>
-                      </collect>
-                      <documentation>true</documentation>
-                    </entry>
-                    <entry>
-                      <name>/usr/share/licenses/drover/LICENSE</name>
-                      <file>LICENSE</file>
-                      <license>true</license>
-                    </entry>
-                    <entry>
-                      <name>/usr/share/doc/drover/rules</name>
-                      <linkTo>../../drover/rules</linkTo>
-                      <mode>777</mode>
-                    </entry>
-                    <entry>
-                      <name>/usr/share/doc/drover/features</name>
-                      <linkTo>../../drover/features</linkTo>
-                      <mode>777</mode>
-                    </entry>
-                    <entry>
-                      <name>/usr/share/doc/drover/scenarios</name>
-                      <linkTo>../../drover/scenarios</linkTo>
-                      <mode>777</mode>
-                    </entry>
-                  </entries>
                 </configuration>
               </execution>
             </executions>
@@ -1462,6 +950,25 @@ and fence agents.</description>
       </properties>
       <build>
         <directory>${project.basedir}/target/drools9</directory>
+      </build>
+    </profile>
+    <profile>
+      <!-- `mvn -Pupdates` lists the newer releases of libraries and plugins. It changes nothing. -->
+      <id>updates</id>
+      <build>
+        <defaultGoal>versions:display-dependency-updates versions:display-plugin-updates</defaultGoal>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>versions-maven-plugin</artifactId>
+            <version>2.18.0</version>
+            <configuration>
+              <!-- The imported BOMs name many libraries that Drover does not use. -->
+              <processDependencyManagementTransitive>false</processDependencyManagementTransitive>
+              <ignoredVersions>(?i).*[.-](alpha|beta|rc|cr|m)[.-]?\d*</ignoredVersions>
+            </configuration>
+          </plugin>
+        </plugins>
       </build>
     </profile>
   </profiles>

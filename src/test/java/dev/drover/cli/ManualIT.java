@@ -53,7 +53,7 @@ class ManualIT {
 
   @Test
   void completionScriptCoversEveryCommand() throws IOException {
-    String script = Files.readString(BUILD_FOLDER.resolve("completion/drover.bash"));
+    String script = Files.readString(BUILD_FOLDER.resolve("completion.bash"));
     assertTrue(script.contains("complete -F _complete_drover"), script);
     for (CommandSpec command : commands) {
       String function = command.qualifiedName("_").replace("-", "");

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Presses the tabulator key in a shell, with a program that knows two nodes. */
 class CompletionIT {
   private static final Path SCRIPT =
-      Path.of(System.getProperty("drover.built", "target"), "package/completion/drover");
+      Path.of(
+          System.getProperty("drover.built", "target"),
+          "package/debian/root/usr/share/bash-completion/completions/drover");
 
   private static final String PROGRAM =
       """

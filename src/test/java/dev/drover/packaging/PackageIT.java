@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.ar.ArArchiveEntry;
 import org.apache.commons.compress.archivers.ar.ArArchiveInputStream;
@@ -42,7 +43,9 @@ class PackageIT {
   private static final Path BUILD_FOLDER = Path.of(System.getProperty("drover.built", "target"));
 
   private static final int RPM_CONFIG = 1;
+  private static final int RPM_DOCUMENT = 2;
   private static final int RPM_NOREPLACE = 16;
+  private static final int RPM_LICENCE = 128;
 
   /** An entry of an archive, with the text of small files, and the SHA-256 digest of all files. */
   private record PackedFile(String mode, String owner, String target, String text, String digest) {
@@ -163,12 +166,24 @@ class PackageIT {
   @Test
   void bothContainExactlyTheLibrariesThatTheProgramNeeds() throws IOException {
     Set<String> needed = new TreeSet<>();
-    try (var jar = new java.util.jar.JarFile(BUILD_FOLDER.resolve("drover.jar").toFile())) {
+    try (var jar = new JarFile(BUILD_FOLDER.resolve("drover.jar").toFile())) {
       String path = jar.getManifest().getMainAttributes().getValue("Class-Path");
       needed.addAll(List.of(path.split(" ")));
     }
     assertEquals(needed, libraries(data, "usr/share/drover/"));
     assertEquals(needed, libraries(archive, "drover-[^/]*/"));
+  }
+
+  @Test
+  void jarContainsNoBuildStep() throws IOException {
+    Path sources = Path.of("src/build/java");
+    try (JarFile jar = new JarFile(BUILD_FOLDER.resolve("drover.jar").toFile());
+        Stream<Path> files = Files.walk(sources)) {
+      assertThat(files.filter(Files::isRegularFile))
+          .isNotEmpty()
+          .map(file -> sources.relativize(file).toString().replace(".java", ".class"))
+          .allMatch(name -> jar.getEntry(name) == null);
+    }
   }
 
   @Test
@@ -234,8 +249,11 @@ class PackageIT {
         (name, file) -> {
           assertEquals("root:root", file.owner(), name);
           if (file.target().isEmpty()) {
-            boolean isProgram = name.endsWith("/drover") || name.startsWith("usr/lib/ocf/");
-            boolean isExecutable = isProgram && file.text().startsWith("#!/bin/");
+            boolean isProgram =
+                name.endsWith("/drover")
+                    || name.startsWith("usr/lib/ocf/")
+                    || name.startsWith("usr/share/drover/scenarios/");
+            boolean isExecutable = isProgram && file.text().startsWith("#!/");
             boolean isFolder = data.keySet().stream().anyMatch(each -> each.startsWith(name + "/"));
             assertEquals(isExecutable || isFolder ? "755" : "644", file.mode(), name);
           }
@@ -318,8 +336,20 @@ class PackageIT {
   void rpmNeverReplacesChangedSettings() {
     List<Integer> flags = rpmHeader.numbers(Tag.FILE_FLAGS);
     assertThat(flags).filteredOn(flag -> (flag & RPM_CONFIG) != 0).hasSize(1);
-    assertThat(flags.get(rpmHeader.paths().indexOf("etc/sysconfig/drover")))
-        .isEqualTo(RPM_CONFIG | RPM_NOREPLACE);
+    assertThat(rpmFlags("etc/sysconfig/drover")).isEqualTo(RPM_CONFIG | RPM_NOREPLACE);
+  }
+
+  /** An installation without documents omits the files with that flag. */
+  @Test
+  void rpmMarksDocumentsAndTheLicence() {
+    assertThat(rpmFlags("usr/share/doc/drover/README.md")).isEqualTo(RPM_DOCUMENT);
+    assertThat(rpmFlags("usr/share/man/man1/drover.1.gz")).isEqualTo(RPM_DOCUMENT);
+    assertThat(rpmFlags("usr/share/licenses/drover/LICENSE")).isEqualTo(RPM_LICENCE);
+    assertThat(rpmFlags("usr/share/drover/drover.jar")).isZero();
+  }
+
+  private static int rpmFlags(String path) {
+    return rpmHeader.numbers(Tag.FILE_FLAGS).get(rpmHeader.paths().indexOf(path));
   }
 
   @Test

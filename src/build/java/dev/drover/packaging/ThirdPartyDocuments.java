@@ -1,4 +1,7 @@
+package dev.drover.packaging;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -30,7 +33,8 @@ import org.yaml.snakeyaml.Yaml;
  * Writes the third-party notices and the CycloneDX SBOM for the jars on its class path. It reads
  * the jars, because Maven's dependency tree omits the libraries that are embedded in them.
  *
- * <p>The arguments are this folder, the output folder, and Drover's version.
+ * <p>The arguments are the folder {@code packaging/third-party}, the output folder, and Drover's
+ * version.
  */
 final class ThirdPartyDocuments {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -59,7 +63,7 @@ final class ThirdPartyDocuments {
     List<Library> libraries = new ArrayList<>();
     try {
       for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
-        if (entry.endsWith(".jar") && !Path.of(entry).endsWith("drover.jar")) {
+        if (entry.endsWith(".jar")) {
           libraries.add(documents.read(Path.of(entry)));
         }
       }
@@ -113,13 +117,14 @@ final class ThirdPartyDocuments {
 
   /** Reads the coordinates from a path in a Maven repository: GROUP/NAME/VERSION/FILE. */
   private Artifact identify(Path jar) throws MissingNoticeException {
-    Path version = jar.getParent();
-    Path name = version.getParent();
+    Path version = requireNonNull(jar.getParent());
+    Path name = requireNonNull(version.getParent());
+    Path groupFolder = requireNonNull(name.getParent());
     String group =
         groups
             .propertyStream()
             .map(Map.Entry::getKey)
-            .filter(each -> name.getParent().endsWith(each.replace('.', '/')))
+            .filter(each -> groupFolder.endsWith(each.replace('.', '/')))
             .findFirst()
             .orElseThrow(() -> new MissingNoticeException("`" + jar + "` has no licence"));
     return new Artifact(group, name.getFileName().toString(), version.getFileName().toString());
