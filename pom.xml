@@ -554,6 +554,7 @@
           <execution>
             <!-- the step definitions for users' own Cucumber projects -->
             <id>cucumber-steps</id>
+            <phase>prepare-package</phase>
             <goals>
               <goal>test-jar</goal>
             </goals>

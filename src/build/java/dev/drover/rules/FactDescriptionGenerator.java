@@ -186,7 +186,9 @@ final class FactDescriptionGenerator {
   private static ValueList describe(EnumDeclaration values) {
     return new ValueList(
         values
-            .findAncestor(RecordDeclaration.class)
+            .getParentNode()
+            .filter(RecordDeclaration.class::isInstance)
+            .map(RecordDeclaration.class::cast)
             .map(fact -> fact.getNameAsString() + "." + values.getNameAsString())
             .orElse(values.getNameAsString()),
         meaning(values),

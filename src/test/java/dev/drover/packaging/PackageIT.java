@@ -142,6 +142,7 @@ class PackageIT {
         List.of(
             "usr/share/drover/drover",
             "usr/share/drover/drover.jar",
+            "usr/share/drover/drover-cucumber.jar",
             "usr/share/drover/lib/launcher.sh",
             "usr/share/drover/lib/training.sh",
             "usr/share/drover/rules/2-fence/who-is-fenced.drl",
@@ -161,6 +162,7 @@ class PackageIT {
     }
     assertEquals("../share/drover/drover", data.get("usr/bin/drover").target());
     assertEquals("/var/cache/drover", data.get("usr/share/drover/cache").target());
+    assertEquals("../doc/drover/docs", data.get("usr/share/drover/docs").target());
   }
 
   @Test
@@ -254,8 +256,7 @@ class PackageIT {
                     || name.startsWith("usr/lib/ocf/")
                     || name.startsWith("usr/share/drover/scenarios/");
             boolean isExecutable = isProgram && file.text().startsWith("#!/");
-            boolean isFolder = data.keySet().stream().anyMatch(each -> each.startsWith(name + "/"));
-            assertEquals(isExecutable || isFolder ? "755" : "644", file.mode(), name);
+            assertEquals(isExecutable || file.isFolder() ? "755" : "644", file.mode(), name);
           }
         });
   }
