@@ -77,7 +77,10 @@ final class OperationTracker {
 
   /** Returns the assignments of all operations that have no result yet. */
   List<OperationAssignment> assignments() {
-    return pending.values().stream().flatMap(entry -> Stream.ofNullable(entry.assignment)).toList();
+    return pending.values().stream()
+        .map(entry -> entry.assignment)
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   /** Notes that the leader runs an operation itself, so that no report of a node contains it. */

@@ -84,11 +84,14 @@ public final class Scheduler {
           decision.withDerivations(
               finished.conclusions().stream().map(Conclusion::toDerivation).toList());
     }
-    decision =
-        decision.withChecks(
-            new CheckRunner(rules, reported -> factsForChecks(state, now, reported)));
-    return finished.withDecision(
-        OnDemandExplanation.addTo(decision, state, new TracerAtTime(this, now)));
+    return finished.withDecision(addReports(decision, state, now));
+  }
+
+  /** Adds the checks and the explanation, which run the rules again when they are asked. */
+  Decision addReports(Decision decision, ClusterState state, Instant now) {
+    CheckRunner checks = new CheckRunner(rules, reported -> factsForChecks(state, now, reported));
+    return OnDemandExplanation.addTo(
+        decision.withChecks(checks), state, new TracerAtTime(this, now));
   }
 
   /** Decides, and returns all facts of that decision with those that only checks know. */

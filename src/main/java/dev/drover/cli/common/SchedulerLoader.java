@@ -63,6 +63,11 @@ public final class SchedulerLoader {
 
   private SchedulerLoader() {}
 
+  /** Creates the scheduler of a running cluster that has no rules of its own. */
+  public static Scheduler createWithBuiltInRules(Duration restartTimeout) {
+    return new Scheduler(loadBuiltInRules(), optionDefaults(restartTimeout));
+  }
+
   /** Creates a scheduler with the rules in a directory. */
   public static Scheduler create(Path rules) {
     return new Scheduler(RuleEngine.load(rules), DefaultScheduler.optionDefaults());

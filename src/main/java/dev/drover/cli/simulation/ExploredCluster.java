@@ -36,6 +36,7 @@ import dev.drover.recording.RecordingFormat;
 import dev.drover.recording.RecordingMask;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.StoredRules;
+import dev.drover.scheduler.IdlePeriodScheduler;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.exploration.ScenarioWriter;
 import dev.drover.simulator.exploration.StartingPoint;
@@ -51,6 +52,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
@@ -139,11 +141,7 @@ record ExploredCluster(
     TransitionPlanner planner =
         rulesFolder != null
             ? planner(SchedulerLoader.loadInBackground(rulesFolder, err).get())
-            : new PlannerLoader(
-                    DefaultScheduler.installationFolder().resolve("rules"),
-                    new SchedulerLoader.TransitionPlannerLoader(operator.timeouts().restart()),
-                    new DaemonLogger(err))
-                .loadAccepted(snapshot.rules());
+            : plannerOfCluster(snapshot.rules(), operator.timeouts().restart(), err);
     // The clock of this machine may be behind those of the members.
     Instant now =
         Collections.max(
@@ -237,10 +235,25 @@ record ExploredCluster(
   }
 
   private static TransitionPlanner planner(Scheduler scheduler) {
-    return scheduler.hasOwnRules()
-        ? (state, now) ->
-            DecisionTimeLimit.decideOffline(() -> scheduler.decideWithAgentCalls(state, now))
-        : scheduler::decideWithAgentCalls;
+    if (scheduler.hasOwnRules()) {
+      return (state, now) ->
+          DecisionTimeLimit.decideOffline(() -> scheduler.decideWithAgentCalls(state, now));
+    }
+    ThreadLocal<IdlePeriodScheduler> schedulers =
+        ThreadLocal.withInitial(() -> new IdlePeriodScheduler(scheduler));
+    return (state, now) -> schedulers.get().decideWithAgentCalls(state, now);
+  }
+
+  private static TransitionPlanner plannerOfCluster(
+      Map<String, String> rules, Duration restartTimeout, PrintWriter err) {
+    if (rules.isEmpty()) {
+      return planner(SchedulerLoader.createWithBuiltInRules(restartTimeout));
+    }
+    return new PlannerLoader(
+            DefaultScheduler.installationFolder().resolve("rules"),
+            new SchedulerLoader.TransitionPlannerLoader(restartTimeout),
+            new DaemonLogger(err))
+        .loadAccepted(rules);
   }
 
   /**

@@ -63,7 +63,7 @@ public final class ServiceNames {
     if (name.endsWith(ANY_REPLICA)) {
       return isNumbered(service, name.substring(0, name.length() - ANY_REPLICA.length()));
     }
-    return service.equals(name) || isNumbered(service, name + ":");
+    return service.startsWith(name) && (service.equals(name) || isNumbered(service, name + ":"));
   }
 
   /** Returns a name that stands for all numbered instances of a primitive. */

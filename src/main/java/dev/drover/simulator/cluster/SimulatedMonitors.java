@@ -14,8 +14,8 @@ import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent.AgentSetsAttribute
 import dev.drover.state.NodeDraft;
 import dev.drover.state.OperationHistoryWriter;
 import dev.drover.state.StatusDraft;
-import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -222,23 +222,25 @@ public final class SimulatedMonitors {
   }
 
   private boolean isActive(String node, ResourceHistory history, OperationRecord monitor) {
-    boolean hasNoLaterFailure =
-        history.operations().stream()
-            .filter(op -> op.recordsLastFailure() && op.callId() > monitor.callId())
-            .filter(op -> !hasPassed(node, op))
-            .allMatch(
-                op -> OcfExitCode.withoutDegraded(op.operation(), op.exitCode()) != op.exitCode());
-    return monitor.intervalMs() > 0
-        && monitor.operation() == Task.MONITOR
-        && hasNoLaterFailure
-        && !monitor.recordsLastFailure();
+    if (monitor.intervalMs() <= 0
+        || monitor.operation() != Task.MONITOR
+        || monitor.recordsLastFailure()) {
+      return false;
+    }
+    for (OperationRecord later : history.operations()) {
+      if (later.callId() > monitor.callId()
+          && later.recordsLastFailure()
+          && !hasPassed(node, later)
+          && OcfExitCode.withoutDegraded(later.operation(), later.exitCode()) == later.exitCode()) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private Instant nextRunTime(OperationRecord monitor) {
-    Duration interval = Duration.ofMillis(monitor.intervalMs());
     Instant last = Instant.ofEpochSecond(monitor.lastRun());
-    long runs =
-        Math.max(0, Duration.between(last, machines.clock()).toMillis() / interval.toMillis());
-    return last.plus(interval.multipliedBy(runs + 1));
+    long runs = Math.max(0, last.until(machines.clock(), ChronoUnit.MILLIS) / monitor.intervalMs());
+    return last.plusMillis(monitor.intervalMs() * (runs + 1));
   }
 }

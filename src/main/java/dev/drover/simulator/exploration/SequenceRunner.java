@@ -44,16 +44,21 @@ final class SequenceRunner {
       List<Fault> whileIdle,
       FaultTable.@Nullable Entry entry) {}
 
+  /** Separate from the other decisions, so that a long sequence does not displace these. */
+  private final TransitionPlanner setupPlanner;
+
   private final TransitionPlanner planner;
   private final Scenario start;
   private final FaultCatalogue catalogue;
   private final List<Expectation> invariants;
+  private boolean isSettingUp;
 
   SequenceRunner(
       TransitionPlanner planner,
       Scenario start,
       FaultCatalogue catalogue,
       List<Expectation> invariants) {
+    this.setupPlanner = new DecisionCache(planner, start.cluster().configuration());
     this.planner = new DecisionCache(planner, start.cluster().configuration());
     this.start = start;
     this.catalogue = catalogue;
@@ -66,9 +71,8 @@ final class SequenceRunner {
    * @param continues whether to list the faults that can be added
    */
   List<Trial> run(FaultSequence faults, boolean continues) {
-    ScenarioSimulator simulator = createSimulator();
+    ScenarioSimulator simulator = setUpSimulator();
     List<Step> steps = faults.steps();
-    start.steps().forEach(simulator::runUnchecked);
     steps.subList(0, steps.size() - 1).forEach(simulator::runUnchecked);
 
     simulator.takeIgnoredPairObstacles();
@@ -116,15 +120,22 @@ final class SequenceRunner {
 
   /** Returns the violations in any of these steps, which replace those of the scenario. */
   List<Violation> findViolations(List<Step> steps, List<Expectation> checked) {
-    ScenarioSimulator simulator = createSimulator();
+    ScenarioSimulator simulator = new ScenarioSimulator(planner, start);
     List<Violation> violations = new ArrayList<>();
     steps.forEach(
         step -> violations.addAll(Violation.findAll(simulator.runUnchecked(step), checked)));
     return violations;
   }
 
-  private ScenarioSimulator createSimulator() {
-    return new ScenarioSimulator(planner, start);
+  /** Returns a simulator that has run the steps before the first fault. */
+  private ScenarioSimulator setUpSimulator() {
+    isSettingUp = true;
+    ScenarioSimulator simulator =
+        new ScenarioSimulator(
+            (state, now) -> (isSettingUp ? setupPlanner : planner).plan(state, now), start);
+    start.steps().forEach(simulator::runUnchecked);
+    isSettingUp = false;
+    return simulator;
   }
 
   /** Returns a wait after which a monitor or a rule has reacted; empty if time changes nothing. */

@@ -1,0 +1,64 @@
+package dev.drover.model.config;
+
+import dev.drover.model.DurationParser;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Summarizes settings whose effect changes as time passes.
+ *
+ * @param hasDateConditions whether a setting or a location depends on the date or the time of day
+ * @param failureTimeouts the failure timeouts of all resources
+ */
+public record TimeSettings(boolean hasDateConditions, Set<Duration> failureTimeouts) {
+
+  public static TimeSettings of(Configuration configuration) {
+    List<SettingSet> sets = settingSetsOf(configuration);
+    Stream<ConditionExpression> conditions =
+        Stream.concat(
+            sets.stream().flatMap(set -> Stream.ofNullable(set.condition())),
+            configuration.locations().stream()
+                .flatMap(location -> location.rules().stream())
+                .map(LocationConstraint.LocationRule::condition));
+    return new TimeSettings(
+        conditions.anyMatch(TimeSettings::testsDate),
+        sets.stream()
+            .flatMap(set -> Stream.ofNullable(set.values().get("failure-timeout")))
+            .flatMap(text -> DurationParser.parse(text).stream())
+            .collect(Collectors.toSet()));
+  }
+
+  private static List<SettingSet> settingSetsOf(Configuration configuration) {
+    List<SettingSet> sets = new ArrayList<>(configuration.options());
+    sets.addAll(configuration.resourceDefaults());
+    sets.addAll(configuration.operationDefaults());
+    for (NodeConfig node : configuration.nodes()) {
+      sets.addAll(node.attributes());
+      sets.addAll(node.utilization());
+    }
+    for (ResourceConfig resource : configuration.allResources().toList()) {
+      sets.addAll(resource.meta());
+      sets.addAll(resource.parameters());
+      sets.addAll(resource.utilization());
+      for (ResourceConfig.OperationConfig operation : resource.operations()) {
+        sets.addAll(operation.meta());
+        sets.addAll(operation.parameters());
+      }
+    }
+    return sets;
+  }
+
+  private static boolean testsDate(ConditionExpression condition) {
+    if (condition instanceof ConditionExpression.All all) {
+      return all.parts().stream().anyMatch(TimeSettings::testsDate);
+    }
+    if (condition instanceof ConditionExpression.Any any) {
+      return any.parts().stream().anyMatch(TimeSettings::testsDate);
+    }
+    return condition instanceof ConditionExpression.DateTest;
+  }
+}
