@@ -144,6 +144,19 @@ choose_daemon_collector() {
   done
   collector='-XX:+UseG1GC -XX:ParallelGCThreads=2 -XX:+ExplicitGCInvokesConcurrent -XX:MinHeapFreeRatio=30 -XX:MaxHeapFreeRatio=35'
   collector="$collector -XX:-G1UseAdaptiveIHOP -XX:InitiatingHeapOccupancyPercent=75"
+  # The facts of a decision outlive several collections, so a larger heap hardly makes these cheaper. With its default goal for
+  # their share of the time, G1 would nevertheless grow the heap to its limit
+  collector="$collector -XX:GCTimeRatio=1"
+}
+
+# whether an argument is a cluster file or a CIB with so many primitives that its exploration takes minutes. Pipes are not read
+names_large_cluster() {
+  for argument; do
+    if [ -f "$argument" ] && [ -r "$argument" ] && [ "$(grep -c -e 'primitive:' -e '<primitive ' <"$argument")" -ge 30 ]; then
+      return 0
+    fi
+  done
+  return 1
 }
 
 # long runs use the optimizing compiler and the parallel collector; daemons use little memory
@@ -164,7 +177,10 @@ choose_options() {
       export MALLOC_ARENA_MAX=2 ;;
     explore)
       # many threads that each allocate much; the optimizing compiler would cost more than it saves in a minute
-      options='-XX:TieredStopAtLevel=1 -XX:+UseParallelGC' ;;
+      options='-XX:TieredStopAtLevel=1 -XX:+UseParallelGC'
+      if names_large_cluster "$@"; then
+        options='-XX:+UseParallelGC -XX:+UseTransparentHugePages'
+      fi ;;
     demo)
       # the demo starts its nodes with its own options
       options="$quick $no_cgroups $no_spawn_helper" ;;

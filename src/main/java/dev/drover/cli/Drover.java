@@ -4,6 +4,7 @@ import dev.drover.change.InterruptionNotice;
 import dev.drover.cli.common.ClusterAccessBinding;
 import dev.drover.cli.common.ColorWriter;
 import dev.drover.cli.common.Diagnostics;
+import dev.drover.cli.common.MemoryShortage;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
@@ -160,8 +161,11 @@ public final class Drover implements Runnable {
     // needs.
     System.setProperty("picocli.disable.closures", "true");
     System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
-    AtomicBoolean isEndExpected =
-        new AtomicBoolean(args.length > 0 && JsonEnvelope.SERVERS.contains(args[0]));
+    boolean isServer = args.length > 0 && JsonEnvelope.SERVERS.contains(args[0]);
+    if (!isServer) {
+      MemoryShortage.watchLargeInputs(err);
+    }
+    AtomicBoolean isEndExpected = new AtomicBoolean(isServer);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> reportEnd(isEndExpected.get(), err)));
     int exitCode = run(out, err, args);
     isEndExpected.set(true);

@@ -5,6 +5,7 @@ import static dev.drover.format.SpellingSuggestion.hintLine;
 import dev.drover.change.edit.InvalidWordsException;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.MemoryShortage;
 import dev.drover.cli.common.UsageException;
 import dev.drover.cli.configuration.PcsAlternatives;
 import java.io.IOException;
@@ -46,7 +47,7 @@ final class ErrorReporter implements IExecutionExceptionHandler {
    */
   static int report(Throwable failure, PrintWriter err) {
     ExitCode code = ExitCode.forFailure(failure);
-    if (code == ExitCode.INTERNAL_ERROR) {
+    if (code == ExitCode.INTERNAL_ERROR && !MemoryShortage.explains(failure)) {
       Diagnostics.error(err, "internal error: " + failure + crashFileNote(failure));
     } else {
       Diagnostics.error(err, failure);

@@ -14,7 +14,6 @@ import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedMembership;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,21 +24,62 @@ import org.jspecify.annotations.Nullable;
 
 /** A node's reported state while it is being changed; part of a {@link StatusDraft}. */
 public final class NodeDraft implements NodeFlags {
+  /** A history that is copied on first use, because most changes concern only one resource. */
   private static final class History {
     final @Nullable AgentId agent;
-    final Map<String, String> attributes;
-    final Map<String, OperationRecord> operations = new LinkedHashMap<>();
+    private final ResourceHistory original;
+    private @Nullable Map<String, String> attributesCopy;
+    private @Nullable Map<String, OperationRecord> operationsById;
 
-    History(@Nullable AgentId agent, Map<String, String> attributes) {
-      this.agent = agent;
-      this.attributes = new LinkedHashMap<>(attributes);
+    History(ResourceHistory original) {
+      this.agent = original.agent();
+      this.original = original;
+    }
+
+    Map<String, String> attributes() {
+      if (attributesCopy == null) {
+        attributesCopy = copy(original.attributes());
+      }
+      return attributesCopy;
+    }
+
+    Map<String, OperationRecord> operations() {
+      if (operationsById == null) {
+        operationsById = new LinkedHashMap<>();
+        for (OperationRecord operation : original.operations()) {
+          operationsById.put(operation.id(), operation);
+        }
+      }
+      return operationsById;
+    }
+
+    ResourceHistory toState() {
+      if (attributesCopy == null && operationsById == null && !hasRepeatedId()) {
+        return original;
+      }
+      return new ResourceHistory(
+          original.resource(), agent, copy(attributes()), List.copyOf(operations().values()));
+    }
+
+    /** A CIB may repeat the id of an operation. A draft keeps only the last of these. */
+    private boolean hasRepeatedId() {
+      List<OperationRecord> all = original.operations();
+      for (int later = 1; later < all.size(); later++) {
+        for (int earlier = 0; earlier < later; earlier++) {
+          if (all.get(earlier).id().equals(all.get(later).id())) {
+            return true;
+          }
+        }
+      }
+      return false;
     }
 
     void endRecurring(Predicate<OperationRecord> which) {
       Predicate<OperationRecord> hasEnded = which.and(operation -> operation.intervalMs() > 0);
-      operations.values().removeIf(hasEnded.and(operation -> !operation.recordsLastFailure()));
-      operations.replaceAll(
-          (id, operation) -> hasEnded.test(operation) ? markCancelled(operation) : operation);
+      operations().values().removeIf(hasEnded.and(operation -> !operation.recordsLastFailure()));
+      operations()
+          .replaceAll(
+              (id, operation) -> hasEnded.test(operation) ? markCancelled(operation) : operation);
     }
 
     private static OperationRecord markCancelled(OperationRecord failure) {
@@ -68,19 +108,12 @@ public final class NodeDraft implements NodeFlags {
     privateAttributes = new LinkedHashMap<>(state.privateAttributes());
     utilization = state.utilization();
     for (ResourceHistory history : state.history()) {
-      History draft = new History(history.agent(), history.attributes());
-      history.operations().forEach(operation -> draft.operations.put(operation.id(), operation));
-      histories.put(history.resource(), draft);
+      histories.put(history.resource(), new History(history));
     }
   }
 
   NodeState toState() {
-    List<ResourceHistory> history = new ArrayList<>();
-    histories.forEach(
-        (resource, h) ->
-            history.add(
-                new ResourceHistory(
-                    resource, h.agent, copy(h.attributes), List.copyOf(h.operations.values()))));
+    List<ResourceHistory> history = histories.values().stream().map(History::toState).toList();
     return new NodeState(
         node.id(),
         node.name(),
@@ -211,7 +244,7 @@ public final class NodeDraft implements NodeFlags {
   /** Returns the recorded operations of a resource, by its name in the node's history. */
   public List<OperationRecord> operations(String resource) {
     History history = histories.get(resource);
-    return history == null ? List.of() : List.copyOf(history.operations.values());
+    return history == null ? List.of() : List.copyOf(history.operations().values());
   }
 
   /** Returns the agent recorded in a resource's history; null if there is none. */
@@ -223,15 +256,16 @@ public final class NodeDraft implements NodeFlags {
   /** Records an operation; it replaces the one with the same id. */
   public void recordOperation(String resource, @Nullable AgentId agent, OperationRecord operation) {
     histories
-        .computeIfAbsent(resource, r -> new History(agent, Map.of()))
-        .operations
+        .computeIfAbsent(
+            resource, r -> new History(new ResourceHistory(resource, agent, Map.of(), List.of())))
+        .operations()
         .put(operation.id(), operation);
   }
 
   public void removeOperations(String resource, Predicate<OperationRecord> which) {
     History history = histories.get(resource);
     if (history != null) {
-      history.operations.values().removeIf(which);
+      history.operations().values().removeIf(which);
     }
   }
 
@@ -250,7 +284,7 @@ public final class NodeDraft implements NodeFlags {
   public void removeHistory(String resource) {
     History history = histories.remove(resource);
     if (findClaim(resource) != null
-        || (history != null && history.attributes.containsKey(ResourceHistory.PROBE_AGAIN))) {
+        || (history != null && history.attributes().containsKey(ResourceHistory.PROBE_AGAIN))) {
       requestProbes();
     }
   }
@@ -263,7 +297,7 @@ public final class NodeDraft implements NodeFlags {
   public void setShutdownLock(String resource, String since) {
     History history = histories.get(resource);
     if (history != null) {
-      history.attributes.put(ResourceHistory.SHUTDOWN_LOCK, since);
+      history.attributes().put(ResourceHistory.SHUTDOWN_LOCK, since);
     }
   }
 
@@ -271,21 +305,21 @@ public final class NodeDraft implements NodeFlags {
   public void clearShutdownLock(String resource) {
     History history = histories.get(resource);
     if (history != null) {
-      history.attributes.remove(ResourceHistory.SHUTDOWN_LOCK);
+      history.attributes().remove(ResourceHistory.SHUTDOWN_LOCK);
     }
   }
 
   /** Returns the node from which a live migration may have moved a resource here, or null. */
   public @Nullable String migrationSource(String resource) {
     History history = histories.get(resource);
-    return history == null ? null : history.attributes.get(ResourceHistory.MIGRATION_SOURCE);
+    return history == null ? null : history.attributes().get(ResourceHistory.MIGRATION_SOURCE);
   }
 
   /** Sets the {@link #migrationSource} of a resource that has a history; null removes it. */
   public void setMigrationSource(String resource, @Nullable String source) {
     History history = histories.get(resource);
     if (history != null) {
-      history.attributes.compute(ResourceHistory.MIGRATION_SOURCE, (name, old) -> source);
+      history.attributes().compute(ResourceHistory.MIGRATION_SOURCE, (name, old) -> source);
     }
   }
 
@@ -293,7 +327,7 @@ public final class NodeDraft implements NodeFlags {
   public void setHistoryAttribute(String resource, String name, String value) {
     History history = histories.get(resource);
     if (history != null) {
-      history.attributes.compute(name, (key, old) -> value.isEmpty() ? null : value);
+      history.attributes().compute(name, (key, old) -> value.isEmpty() ? null : value);
     }
   }
 
@@ -301,7 +335,7 @@ public final class NodeDraft implements NodeFlags {
   public void requestProbe(String resource) {
     History history = histories.get(resource);
     if (history != null) {
-      history.attributes.put(ResourceHistory.PROBE_AGAIN, "1");
+      history.attributes().put(ResourceHistory.PROBE_AGAIN, "1");
     }
   }
 
@@ -315,7 +349,7 @@ public final class NodeDraft implements NodeFlags {
   /** Removes the mark to probe a resource again; returns false if there was none. */
   public boolean clearProbeRequest(String resource) {
     History history = histories.get(resource);
-    return history != null && history.attributes.remove(ResourceHistory.PROBE_AGAIN) != null;
+    return history != null && history.attributes().remove(ResourceHistory.PROBE_AGAIN) != null;
   }
 
   /** Removes the transient attributes, and the history of all resources without a shutdown lock. */
@@ -367,11 +401,11 @@ public final class NodeDraft implements NodeFlags {
   public void daemonRestarted(Set<String> resumed) {
     // The history is all that shows an arrival if the node is never probed.
     histories.values().stream()
-        .filter(history -> history.attributes.containsKey(ResourceHistory.MIGRATION_SOURCE))
+        .filter(history -> history.attributes().containsKey(ResourceHistory.MIGRATION_SOURCE))
         .forEach(
             history ->
                 history
-                    .operations
+                    .operations()
                     .values()
                     .removeIf(operation -> operation.runningTask() == Task.MIGRATE_FROM));
     histories
@@ -380,11 +414,11 @@ public final class NodeDraft implements NodeFlags {
             each ->
                 !isLocked(each.getValue())
                     && !resumed.contains(each.getKey())
-                    && each.getValue().operations.values().stream()
+                    && each.getValue().operations().values().stream()
                         .anyMatch(operation -> operation.runningTask() != null));
     for (History history : histories.values()) {
       history.endRecurring(operation -> true);
-      history.attributes.put(ResourceHistory.PROBE_AGAIN, "1");
+      history.attributes().put(ResourceHistory.PROBE_AGAIN, "1");
     }
     attributes.remove("shutdown");
     remove(NodeFlag.LEFT_RUNNING);
@@ -446,7 +480,7 @@ public final class NodeDraft implements NodeFlags {
   }
 
   private static boolean isLocked(History history) {
-    return history.attributes.containsKey(ResourceHistory.SHUTDOWN_LOCK);
+    return history.attributes().containsKey(ResourceHistory.SHUTDOWN_LOCK);
   }
 
   /** Removes all histories, claims and transient attributes, because the machine was off. */

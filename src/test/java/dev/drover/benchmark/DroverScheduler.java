@@ -30,6 +30,7 @@ final class DroverScheduler implements MeasuredScheduler {
           "-XX:MaxHeapFreeRatio=35",
           "-XX:-G1UseAdaptiveIHOP",
           "-XX:InitiatingHeapOccupancyPercent=75",
+          "-XX:GCTimeRatio=1",
           "-Xms48m",
           "-XX:MetaspaceSize=128m",
           "-XX:ReservedCodeCacheSize=32m",

@@ -57,6 +57,9 @@ public final class Diagnostics {
 
   /** Returns a message for each problem of a failure that a user can cause. */
   public static List<String> messages(Throwable failure) {
+    if (MemoryShortage.explains(failure)) {
+      return List.of(MemoryShortage.describe());
+    }
     if (failure instanceof InputException invalid) {
       return invalid.problems().stream().map(Object::toString).toList();
     }

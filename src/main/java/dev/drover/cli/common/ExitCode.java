@@ -23,7 +23,7 @@ public enum ExitCode {
   NO_INPUT(66),
   /** Java or a required tool is missing, or no member can carry out the command. */
   MISSING_SOFTWARE(69),
-  /** Drover has an internal error. */
+  /** Drover has an internal error, or too little memory. */
   INTERNAL_ERROR(70),
   /** A file cannot be created. */
   CANNOT_CREATE(73),
@@ -54,6 +54,9 @@ public enum ExitCode {
    * {@link #INTERNAL_ERROR}.
    */
   public static ExitCode forFailure(Throwable failure) {
+    if (MemoryShortage.explains(failure)) {
+      return INTERNAL_ERROR;
+    }
     if (failure instanceof FailedCommandException failed) {
       return Stream.of(values())
           .filter(code -> code.number == failed.exitCode())

@@ -6,10 +6,13 @@ import dev.drover.format.cib.SettingReader.FormerNames;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.format.xml.XmlReader;
 import dev.drover.format.xml.XmlReader.XmlLimits;
+import dev.drover.model.Grouping;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.plan.StateReference;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,6 +20,8 @@ import java.util.stream.Stream;
 public final class CibPositionFinder implements StatePositionFinder {
   private final String name;
   private final XmlElement root;
+  private final Map<String, List<XmlElement>> elementsById;
+  private final Map<String, List<XmlElement>> elementsByName;
 
   /**
    * Reads a CIB to its end, without closing the stream.
@@ -28,6 +33,8 @@ public final class CibPositionFinder implements StatePositionFinder {
   public CibPositionFinder(InputStream input, String name) throws IOException, InputException {
     this.name = name;
     this.root = XmlReader.read(input, name, XmlLimits.DEFAULT);
+    this.elementsById = root.selfAndDescendants().collect(Grouping.by(XmlElement::id));
+    this.elementsByName = root.selfAndDescendants().collect(Grouping.by(XmlElement::name));
   }
 
   @Override
@@ -60,7 +67,7 @@ public final class CibPositionFinder implements StatePositionFinder {
   }
 
   private Stream<XmlElement> elements(String elementName) {
-    return root.selfAndDescendants().filter(element -> element.is(elementName));
+    return elementsByName.getOrDefault(elementName, List.of()).stream();
   }
 
   private Stream<XmlElement> ofNode(String elementName, String node) {
@@ -68,7 +75,7 @@ public final class CibPositionFinder implements StatePositionFinder {
   }
 
   private Stream<XmlElement> withId(String id) {
-    return root.selfAndDescendants().filter(element -> element.id().equals(id));
+    return elementsById.getOrDefault(id, List.of()).stream();
   }
 
   private static Stream<XmlElement> values(Stream<XmlElement> parts, String option) {

@@ -5,6 +5,7 @@ import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.cib.SettingReader.FormerNames;
 import dev.drover.format.cib.SettingReader.SettingKind;
 import dev.drover.format.configuration.ConfigurationBuilder;
+import dev.drover.format.configuration.ConfigurationSize;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.model.NodeKind;
 import dev.drover.model.ResourceKind;
@@ -111,6 +112,7 @@ final class ConfigurationReader {
             readFencingLevels(configuration),
             tags,
             AlertReader.read(document, configuration));
+    ConfigurationSize.check(result.resources());
     builder.check(result);
     return result;
   }

@@ -26,6 +26,7 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
   private final String name;
   private final YamlNode root;
   private final Map<String, TextPosition> constraints = new HashMap<>();
+  private final Map<String, YamlNode> resources = new HashMap<>();
   private final List<String> levelIds;
 
   /**
@@ -40,6 +41,7 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
     YamlNode file = YamlTreeReader.parse(text, problems);
     this.root = entry(file, "cluster").filter(YamlNode.Mapping.class::isInstance).orElse(file);
     Configuration configuration = ClusterFileReader.read(root, problems, null).configuration();
+    mappings(root).forEach(this::indexResource);
     readConstraints(configuration);
     this.levelIds = configuration.fencingLevels().stream().map(FencingLevel::id).toList();
     problems.throwIfAny();
@@ -99,7 +101,7 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
 
   /** Returns the position of a parameter, or of its resource if the parameter is not set there. */
   private Optional<TextPosition> findParameter(String resource, String parameter) {
-    return findResource(root, RESOURCE_KEYS, resource)
+    return findResource(resource)
         .map(
             found ->
                 entry(found, "parameters")
@@ -115,7 +117,7 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
       case RESOURCE_OPTION ->
           owner.isEmpty()
               ? entry(root, "defaults").flatMap(defaults -> findKey(defaults, reference.name()))
-              : findResource(root, RESOURCE_KEYS, owner)
+              : findResource(owner)
                   .flatMap(resource -> findResourceOption(resource, reference.name()));
       case NODE_ATTRIBUTE ->
           entry(root, "nodes")
@@ -127,9 +129,7 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
               .flatMap(nodes -> entry(nodes, owner))
               .flatMap(node -> findKey(node, "state"));
       case CONSTRAINT -> Optional.ofNullable(constraints.get(reference.name()));
-      case UTILIZATION ->
-          findResource(root, RESOURCE_KEYS, owner)
-              .flatMap(resource -> findKey(resource, "utilization"));
+      case UTILIZATION -> findResource(owner).flatMap(resource -> findKey(resource, "utilization"));
       case TICKET -> entry(root, "tickets").flatMap(tickets -> findKey(tickets, reference.name()));
       case QUORUM -> findKey(root, "quorate");
       case FAILURES, PROMOTION_SCORE -> Optional.empty();
@@ -152,6 +152,19 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
                                             all, RESOURCE_KEYS, template.displayText().toString())))
                     .flatMap(template -> entry(template, "options"))
                     .flatMap(options -> findKey(options, option)));
+  }
+
+  private void indexResource(YamlNode.Mapping map) {
+    for (String key : RESOURCE_KEYS) {
+      String resource = YamlNodes.getText(map, key);
+      if (resource != null) {
+        resources.putIfAbsent(resource, map);
+      }
+    }
+  }
+
+  private Optional<YamlNode> findResource(String resource) {
+    return Optional.ofNullable(resources.get(resource));
   }
 
   private static Optional<YamlNode> findResource(
@@ -208,7 +221,7 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
           };
       case PARAMETER -> findParameter(subject, part);
       case OPERATION ->
-          findResource(root, RESOURCE_KEYS, subject)
+          findResource(subject)
               .flatMap(resource -> entry(resource, "operations"))
               .flatMap(
                   operations ->
@@ -218,7 +231,7 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
                                   findResource(operations, List.of("operation"), part)
                                       .map(YamlNode::position)));
       case CONSTRAINT -> Optional.ofNullable(constraints.get(part));
-      case RESOURCE -> findResource(root, RESOURCE_KEYS, part).map(YamlNode::position);
+      case RESOURCE -> findResource(part).map(YamlNode::position);
       case KEY -> contentOfSubject(finding).flatMap(content -> findKey(content, part));
       case DEFAULT -> findPosition(new StateReference(Kind.RESOURCE_OPTION, "", part));
       case FENCING_LEVEL ->
@@ -234,7 +247,7 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
     return switch (finding.subjectKind()) {
       case CLUSTER -> Optional.of(root);
       case NODE -> entry(root, "nodes").flatMap(nodes -> entry(nodes, finding.subject()));
-      case RESOURCE -> findResource(root, RESOURCE_KEYS, finding.subject());
+      case RESOURCE -> findResource(finding.subject());
     };
   }
 
@@ -252,7 +265,7 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
                               .findFirst()
                               .map(YamlNode::position)
                           : findKey(nodes, subject));
-      case RESOURCE -> findResource(root, RESOURCE_KEYS, subject).map(YamlNode::position);
+      case RESOURCE -> findResource(subject).map(YamlNode::position);
     };
   }
 }

@@ -5,6 +5,7 @@ import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.Prose;
 import dev.drover.format.configuration.ConfigurationBuilder;
+import dev.drover.format.configuration.ConfigurationSize;
 import dev.drover.format.configuration.ConfigurationWithTemplates;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.config.Configuration;
@@ -183,6 +184,7 @@ public final class ClusterFileReader {
     }
     List<ResourceConfig> resources =
         items.stream().map(reader::read).filter(Objects::nonNull).toList();
+    ConfigurationSize.check(resources);
     Map<String, List<String>> tags = readTags(mapReader);
     ConstraintsByType constraints =
         new ConstraintReader(problems, names, builder::locate).read(mapReader.items("constraints"));

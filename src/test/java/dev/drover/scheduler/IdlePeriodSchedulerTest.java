@@ -1,0 +1,111 @@
+package dev.drover.scheduler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.format.InputException;
+import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.TransitionGraph;
+import dev.drover.model.status.ClusterState;
+import dev.drover.simulator.ScenarioSimulator;
+import dev.drover.simulator.StepReport;
+import dev.drover.simulator.exploration.StartingPoint;
+import dev.drover.simulator.scenario.Scenario;
+import dev.drover.simulator.scenario.ScenarioEvent;
+import dev.drover.state.StatusDraft;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Compares the decisions of idle periods with those that the rules make each time. */
+class IdlePeriodSchedulerTest {
+  private static final Scheduler SCHEDULER = SchedulerLoader.create(Path.of("rules"));
+
+  private static final String CLUSTER =
+      """
+      nodes: [a, b]
+      options: {fencing-enabled: false}
+      resources:
+        - {primitive: web, agent: "systemd:web", operations: {monitor: 10s}, options: {failure-timeout: 10min}}
+      """;
+
+  private final IdlePeriodScheduler periods = new IdlePeriodScheduler(SCHEDULER);
+
+  private static StepReport settle(String cluster, ScenarioEvent... events) throws InputException {
+    TransitionPlanner planner = SCHEDULER::decideWithAgentCalls;
+    Scenario scenario =
+        StartingPoint.of(
+                "test",
+                ClusterFileReader.read(cluster, "test"),
+                Instant.parse("2026-03-02T08:00:00Z"),
+                planner)
+            .scenario();
+    ScenarioSimulator simulator = new ScenarioSimulator(planner, scenario);
+    scenario.steps().forEach(simulator::runUnchecked);
+    return simulator.runUnchecked(new Scenario.Step("events", List.of(events), List.of()));
+  }
+
+  private static StepReport afterFailure() throws InputException {
+    return settle(
+        CLUSTER,
+        new ScenarioEvent.AgentEvent.ServiceDies("web", "a"),
+        new ScenarioEvent.TimePasses(Duration.ofSeconds(20)));
+  }
+
+  private TransitionGraph planAfter(StepReport step, int minutes) {
+    return planAt(step.views().get(0).state(), step.endTime().plusSeconds(60L * minutes));
+  }
+
+  /** Returns a plan, after comparing it and its explanation with those of the rules. */
+  private TransitionGraph planAt(ClusterState state, Instant time) {
+    Decision actual = periods.decideWithAgentCalls(state, time).decision();
+    Decision expected = SCHEDULER.decideWithAgentCalls(state, time).decision();
+    assertThat(actual.transition()).isEqualTo(expected.transition());
+    assertThat(actual.explanation().explain("web"))
+        .isEqualTo(expected.explanation().explain("web"));
+    return actual.transition();
+  }
+
+  @Test
+  void keepsThePlanUntilAFailureExpires() throws InputException {
+    StepReport step = afterFailure();
+    TransitionGraph first = planAfter(step, 0);
+
+    assertThat(planAfter(step, 1)).isSameAs(first);
+    assertThat(planAfter(step, 10).executedActions()).isNotEmpty();
+    assertThat(planAfter(step, 9)).isSameAs(first);
+  }
+
+  @Test
+  void noticesADeadlineThatItHasNotExpected() throws InputException {
+    StepReport step =
+        settle(CLUSTER.replace("false}", "false, shutdown-lock: true, shutdown-lock-limit: 5min}"));
+    Instant start = step.endTime();
+    StatusDraft draft = new StatusDraft(step.views().get(0).state());
+    draft.node("b").setShutdownLock("web", String.valueOf(start.getEpochSecond()));
+    draft.node("b").markOffline();
+    draft.node("a").removeOperations("web", operation -> true);
+    draft.node("a").markOffline();
+    ClusterState state = draft.toState();
+
+    assertThat(planAt(state, start).executedActions()).isEmpty();
+    assertThat(planAt(state, start.plusSeconds(60)).executedActions()).isEmpty();
+    assertThat(planAt(state, start.plusSeconds(600)).executedActions()).isNotEmpty();
+  }
+
+  @Test
+  void followsADateConditionThatBeginsAndEndsWithinThePeriod() throws InputException {
+    StepReport step =
+        settle(
+            CLUSTER
+                + "constraints: [{locate: web, score: -INFINITY, when: {date: {during: {hours: 9}}}}]");
+
+    assertThat(planAfter(step, 0).executedActions()).isEmpty();
+    assertThat(planAfter(step, 90).executedActions()).isNotEmpty();
+    assertThat(planAfter(step, 150).executedActions()).isEmpty();
+  }
+}
