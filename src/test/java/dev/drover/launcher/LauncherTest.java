@@ -102,6 +102,17 @@ class LauncherTest {
   }
 
   @Test
+  void onlyALargeClusterIsExploredWithTheOptimizingCompiler() throws Exception {
+    Path file = javaHome.resolve("cluster");
+    for (String line : List.of("- primitive: web\n", "<primitive id='web'>\n</primitive>\n")) {
+      start("explore", "--strict", Files.writeString(file, line.repeat(29)).toString());
+      assertThat(lastCall()).contains("TieredStopAtLevel");
+      start("explore", "--strict", Files.writeString(file, line.repeat(30)).toString());
+      assertThat(lastCall()).doesNotContain("TieredStopAtLevel");
+    }
+  }
+
+  @Test
   void daemonsHaveASmallHeapAndExitWhenMemoryRunsOut() throws Exception {
     for (String node : List.of("daemon", "witness", "agent")) {
       start(node, "--site", "a.yaml");
