@@ -71,7 +71,7 @@ class LargeInputTest {
   @Test
   void warnsOfALargeCibAndContinues() throws Exception {
     String cib =
-        "<cib><configuration><crm_config/><nodes/><resources>%s</resources><constraints/></configuration><status/></cib>";
+        "<cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' num_updates='0'><configuration><crm_config/><nodes><node id='1' uname='a'/></nodes><resources>%s</resources><constraints/></configuration><status/></cib>";
 
     Outcome outcome =
         run(
@@ -81,6 +81,6 @@ class LargeInputTest {
 
     assertThat(outcome.errors())
         .containsOnlyOnce("warning: the configuration has 2,001 primitives");
-    assertThat(outcome.exitCode()).isZero();
+    assertThat(outcome.exitCode()).as(outcome.errors()).isZero();
   }
 }

@@ -102,7 +102,7 @@ class IdlePeriodSchedulerTest {
     StepReport step =
         settle(
             CLUSTER
-                + "constraints: [{locate: web, score: -INFINITY, when: {date: {during: {hours: 9}}}}]");
+                + "constraints: [{locate: web, score: -INFINITY, where: {date: {during: {hours: 9}}}}]");
 
     assertThat(planAfter(step, 0).executedActions()).isEmpty();
     assertThat(planAfter(step, 90).executedActions()).isNotEmpty();
