@@ -53,6 +53,7 @@ final class EventApplier {
   private final SimulatedMonitors monitors;
   private final PendingInterruptions interruptions;
   private final SimulatedHandovers handovers;
+  private final SimulatedSwitchovers switchovers;
   private final List<AppliedEvent> appliedEvents = new ArrayList<>();
   private Configuration configuration;
 
@@ -64,6 +65,7 @@ final class EventApplier {
     this.monitors = world.monitors();
     this.interruptions = new PendingInterruptions(world);
     this.handovers = world.handovers();
+    this.switchovers = new SimulatedSwitchovers(world);
     this.configuration = configuration;
   }
 
@@ -80,6 +82,14 @@ final class EventApplier {
   List<AppliedEvent> runStep(List<ScenarioEvent> events) {
     List<Runnable> simultaneous = new ArrayList<>();
     for (ScenarioEvent event : events) {
+      if (event instanceof ScenarioEvent.Switchover) {
+        // The command needs an idle cluster, and returns when that is idle again.
+        runTogether(simultaneous);
+        settle();
+        world.runTogether(() -> apply(event));
+        settle();
+        continue;
+      }
       simultaneous.add(() -> apply(event));
       if (event instanceof ScenarioEvent.TimePasses passes) {
         runTogether(simultaneous);
@@ -92,15 +102,23 @@ final class EventApplier {
           () -> membership.partitions().forEach(each -> each.leader().awaitFencingRetries()));
     }
     runTogether(simultaneous);
-    if (world.runUntilIdle()) {
-      handovers.awaitAll();
-    }
+    settle();
     interruptions.endStep();
     world.pair().clusterIsIdle();
     world.pair().findWait().ifPresent(obstacle -> world.log().addNote(obstacle.sentence()));
     List<AppliedEvent> applied = List.copyOf(appliedEvents);
     appliedEvents.clear();
     return applied;
+  }
+
+  private void settle() {
+    if (world.runUntilIdle()) {
+      handovers.awaitAll();
+    }
+    if (switchovers.areInProgress()) {
+      world.runTogether(() -> replaceConfiguration(switchovers.end(configuration)));
+      settle();
+    }
   }
 
   void replaceConfiguration(Configuration next) {
@@ -156,6 +174,8 @@ final class EventApplier {
       if (!handovers.skip(findServices(skipped.resource()))) {
         world.log().addError(skipped.resource() + " waits for no block, so no wait can be ended");
       }
+    } else if (event instanceof ScenarioEvent.Switchover request) {
+      replaceConfiguration(switchovers.begin(request, configuration));
     } else if (event instanceof ChainEvent change) {
       world.changeChains(change);
     } else if (event instanceof ScenarioEvent.LeaderChanges) {

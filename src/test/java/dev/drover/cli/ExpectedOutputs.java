@@ -36,6 +36,12 @@ final class ExpectedOutputs {
       config checkpoint: -
       config convert: cluster: examples
       config diff: difference
+      config init cometbft: Created
+      config init ethereum: Created
+      config init icon: Created
+      config init postgresql: Created
+      config init proxy: Created
+      config init service: Created
       config restore: nothing to change
       config show: cluster: examples
       constraint list: web prefers node1

@@ -28,6 +28,13 @@ class FreshDebianLabTest {
     assertEquals(0, result.exitCode(), result.output());
     List<String> commands = result.output().lines().toList();
     assertTrue(commands.size() <= MAX_COMMANDS, result.output());
+    // A command for both machines is typed twice.
+    int beforeSwitchover =
+        commands.stream()
+            .takeWhile(command -> !command.contains("resource switchover"))
+            .mapToInt(command -> command.startsWith("both#") ? 2 : 1)
+            .sum();
+    assertTrue(beforeSwitchover + 1 <= 10, result.output());
     assertTrue(commands.get(0).startsWith("both# apt-get install"), result.output());
   }
 

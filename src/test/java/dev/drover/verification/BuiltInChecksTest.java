@@ -563,6 +563,8 @@ class BuiltInChecksTest {
                   PROXY,
                   "{colocate: site, with: proxy, score: INFINITY}")
               .butNot(PROXY, "{colocate: site, with: proxy, score: 10}"),
+          reports("no-migration-threshold", "db-clone", ", migration-threshold: 5 => ")
+              .unless("10s, role: Promoted => 10s, role: Promoted, on-fail: demote"),
           reports("no-migration-threshold", "site", ", migration-threshold: 5 => ")
               .fixed()
               .unless(ofWeb("migration-threshold: 1")),

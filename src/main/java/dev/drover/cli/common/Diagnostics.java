@@ -7,10 +7,14 @@ import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prints errors and warnings. A message is the cause, with its position if it has one, and then
@@ -72,12 +76,21 @@ public final class Diagnostics {
     return List.of(failure.getMessage() == null ? failure.toString() : failure.getMessage());
   }
 
+  /** Points to an example that was named as in a checkout, such as {@code scenarios/haproxy}. */
+  private static String hintAtShippedFile(@Nullable String name) {
+    if (name == null || !name.matches("(\\./)?(scenarios|features|docs|rules)/[\\w./-]+")) {
+      return "";
+    }
+    Path shipped = DefaultScheduler.installationFolder().resolve(name).toAbsolutePath().normalize();
+    return Files.exists(shipped) ? "\nhint: did you mean `" + shipped + "`?" : "";
+  }
+
   private static String reason(FileSystemException failure) {
     if (failure instanceof NoSuchFileException) {
-      return "file not found";
+      return "file not found" + hintAtShippedFile(failure.getFile());
     }
     if (failure instanceof FileAlreadyExistsException) {
-      return "already exists";
+      return Objects.requireNonNullElse(failure.getReason(), "already exists");
     }
     if (failure instanceof AccessDeniedException) {
       return "permission denied";

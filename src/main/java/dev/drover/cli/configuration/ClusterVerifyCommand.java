@@ -10,6 +10,7 @@ import dev.drover.change.ObservationCollector;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.LocalAgents;
+import dev.drover.cli.common.LocalObservations;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SiteOption;

@@ -13,6 +13,7 @@ import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
+import dev.drover.cli.starter.ConfigInitCommand;
 import dev.drover.client.CommandClient.CommandSession;
 import dev.drover.format.InputException;
 import dev.drover.format.InputFile;
@@ -42,7 +43,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "config",
     description = "Show, apply, compare or convert the configuration.",
-    subcommands = {ConfigConvertCommand.class})
+    subcommands = {ConfigInitCommand.class, ConfigConvertCommand.class})
 public final class ConfigCommand extends CommandWithSubcommands {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT)

@@ -18,6 +18,7 @@ final class DemoPrompt {
       Set.of(
           "status",
           "events",
+          "why",
           "config",
           "constraint",
           "node",
@@ -145,6 +146,7 @@ final class DemoPrompt {
     return """
         status                 show the state of the cluster
         events                 list all events with their reasons; new events are printed as they happen
+        why NAME               explain where a resource runs, or the state of a node
         console                print the address of a web page that shows the cluster
         kill NODE              power a node off: SIGKILL for all its processes
         freeze NODE            freeze a node: SIGSTOP for all its processes, until fencing or `kill` kills them

@@ -1,9 +1,9 @@
 package dev.drover.cli.migration;
 
 import dev.drover.cli.common.LocalAgents;
+import dev.drover.cli.common.LocalObservations;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.configuration.ClusterVerifyCommand;
-import dev.drover.cli.configuration.LocalObservations;
 import dev.drover.executor.PacemakerToolCheck;
 import dev.drover.format.InputException;
 import dev.drover.format.Prose;

@@ -68,7 +68,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
         "Existing files are not overwritten. Without --install, no other machine is contacted. The authority is valid for 20 years."
       },
       footer =
-          "  drover cluster init --cluster shop --member node1=10.0.0.1 --member node2=10.0.0.2 --output-dir ./shop")
+          "  drover cluster init --cluster shop --member node1=10.0.0.1 --member node2=10.0.0.2 --reach 10.0.0.254 --output-dir ./shop")
   static final class InitCommand implements Callable<Integer> {
     @Option(
         names = "--cluster",
@@ -180,11 +180,18 @@ public final class ClusterCommand extends CommandWithSubcommands {
       if (acceptsExisting && Files.exists(folder.path())) {
         folder.requireNodes(clusterNodes);
         print("%s has this cluster already.%n".formatted(folder.path()));
-      } else if (isInstalled) {
+        return ExitCode.OK.number();
+      }
+      if (isInstalled) {
         install(clusterNodes, folder);
       } else {
         folder.create(clusterNodes, dataFolder, days.get());
         print(describe(clusterNodes, folder, days.get()));
+      }
+      if (members.size() == 2 && witnesses.isEmpty() && networkChecks.isEmpty()) {
+        Diagnostics.warning(
+            spec.commandLine().getErr(),
+            "this pair has no `--reach`, so a member cannot tell that its own network has failed, and may fence the healthy one\nhint: add `reach: [ROUTER]` to the site.yaml of both members, and restart any running daemon; see docs/two-members.md");
       }
       return ExitCode.OK.number();
     }

@@ -18,6 +18,11 @@ import org.jspecify.annotations.Nullable;
 public final class YamlNodes {
   private YamlNodes() {}
 
+  /** Writes a text so that every YAML parser reads it unchanged, also inside of brackets. */
+  public static String formatText(String text) {
+    return YamlRenderer.isAmbiguous(text) ? YamlRenderer.quoted(text) : YamlRenderer.scalar(text);
+  }
+
   public static YamlNode text(String value) {
     return new Scalar(value, TextPosition.START);
   }

@@ -107,7 +107,7 @@ final class YamlRenderer {
   }
 
   /** Returns whether other YAML parsers change a text without quotes, such as {@code 010}. */
-  private static boolean isAmbiguous(String value) {
+  static boolean isAmbiguous(String value) {
     return !value.isEmpty()
         && !UNAMBIGUOUS.matcher(value).matches()
         && !RESOLVER.resolve(NodeId.scalar, value, true).equals(Tag.STR);

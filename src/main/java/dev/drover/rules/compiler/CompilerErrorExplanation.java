@@ -44,6 +44,9 @@ record CompilerErrorExplanation(
   private static final List<MessagePattern> MESSAGE_PATTERNS =
       List.of(
           messagePattern(
+              "input '#'",
+              (m, c) -> new CompilerErrorExplanation(0, "#", "`//` before a comment", null)),
+          messagePattern(
               "Unable to resolve ObjectType '([\\w.]+)'", CompilerErrorExplanation::unknownType),
           messagePattern(
               "(\\w+) cannot be resolved(?: to a type|(?! to| or))",
@@ -105,6 +108,27 @@ record CompilerErrorExplanation(
               (m, c) ->
                   new CompilerErrorExplanation(
                       0, "then", "the end of the condition before it", "add the missing `)`")),
+          messagePattern(
+              "input '='",
+              (m, c) ->
+                  new CompilerErrorExplanation(
+                      0, "=", "`==` or `:`", "compare with `==`, and bind a variable with `:`")),
+          messagePattern(
+              "input 'and'",
+              (m, c) ->
+                  new CompilerErrorExplanation(
+                      0,
+                      "and",
+                      "`,` or `&&` between the tests of one fact",
+                      "use `and` only between two facts")),
+          messagePattern(
+              "input 'or'",
+              (m, c) ->
+                  new CompilerErrorExplanation(
+                      0,
+                      "or",
+                      "`||` between the tests of one fact",
+                      "use `or` only between two facts")),
           messagePattern(
               "input '([^']+)'",
               (m, c) ->

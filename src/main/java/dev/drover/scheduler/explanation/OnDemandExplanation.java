@@ -148,7 +148,8 @@ public final class OnDemandExplanation implements DecisionExplanation {
                   return stopped.findAll(primitive, answer.reason()).map(answer::because);
                 });
     Stream<Answer> own =
-        Stream.concat(answer(name).stream(), answerAboutPlace(name).stream())
+        Stream.of(answer(name), answerAboutPlace(name), answerNamingGroup(name))
+            .flatMap(Optional::stream)
             .distinct()
             .flatMap(
                 answer ->
@@ -156,6 +157,12 @@ public final class OnDemandExplanation implements DecisionExplanation {
                         ? Stream.of(answer, answer.because(arrived.reason()))
                         : Stream.of(answer));
     return Stream.concat(ofParts, own).flatMap(FormerWording::sentences).distinct();
+  }
+
+  private Optional<Answer> answerNamingGroup(String name) {
+    return context().primitivesNamed(name).isEmpty()
+        ? Optional.empty()
+        : Optional.of(new ResourceExplainer(context(), name).answerNamingGroup());
   }
 
   /** Returns the answer as release 0.4.0 gave it, whose words expectations may quote. */

@@ -144,6 +144,27 @@ final class ResourceExplainer {
     return new Answer(name, place.state(), place.names(), reason, place.needsChange());
   }
 
+  /** Returns the first sentence. If it is about a member of the subject, it names the group. */
+  Answer answerNamingGroup() {
+    Answer answer = answer();
+    boolean isGroup =
+        context.resource(name).filter(each -> each.kind() == ResourceKind.GROUP).isPresent();
+    if (!isGroup || answer.subject().equals(name)) {
+      return answer;
+    }
+    boolean runsTogether =
+        answer.state() == State.RUNS
+            && primitives.stream()
+                .allMatch(
+                    each ->
+                        each.managed()
+                            && !each.failed()
+                            && each.activeOn().equals(main.activeOn()));
+    String subject = runsTogether ? name : name + "'s member " + answer.subject();
+    return new Answer(
+        subject, answer.state(), answer.names(), answer.reason(), answer.needsChange());
+  }
+
   /** Adds that the resource stays on a node whose health is red. */
   private Answer withRedNodes(Answer answer) {
     if (answer.state() != State.RUNS && answer.state() != State.PROMOTED) {
@@ -180,7 +201,7 @@ final class ResourceExplainer {
    * @param withTrials whether to find changes and causes, which takes further decisions
    */
   SubjectExplanation explain(boolean withTrials) {
-    Answer answer = answer();
+    Answer answer = answerNamingGroup();
     List<List<StateReference>> changes =
         withTrials && answer.needsChange()
             ? new RequiredChangeFinder(context, goal()).find()

@@ -57,7 +57,8 @@ final class DecisionTimeline {
             period("Before", before, problems, simulated.modifications()),
             period("After", after, List.of(), List.of())),
         timeline.recorder.finish(),
-        occurrences);
+        occurrences,
+        null);
   }
 
   private static Period period(

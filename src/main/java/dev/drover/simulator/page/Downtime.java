@@ -1,6 +1,7 @@
 package dev.drover.simulator.page;
 
 import dev.drover.model.Role;
+import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.cluster.PerformedAction;
@@ -36,6 +37,27 @@ final class Downtime {
     this.service = service;
     this.checks = new FailingChecks(service);
     steps.forEach(this::observeStep);
+  }
+
+  /** Returns all services of a scenario with their downtimes. */
+  static String describeAll(List<StepReport> steps) {
+    List<String> downtimes =
+        findServices(steps).stream()
+            .map(
+                service ->
+                    new Downtime(service, steps).describe(steps.get(steps.size() - 1).endTime()))
+            .toList();
+    return downtimes.isEmpty() ? "none" : String.join(", ", downtimes);
+  }
+
+  static List<String> findServices(List<StepReport> steps) {
+    return steps.stream()
+        .flatMap(step -> step.rounds().stream())
+        .flatMap(round -> round.decision().assessment().allResources())
+        .filter(resource -> resource.agent() != null && !resource.agent().isFenceDevice())
+        .map(ResourceAssessment::baseName)
+        .distinct()
+        .toList();
   }
 
   private void observeStep(StepReport step) {

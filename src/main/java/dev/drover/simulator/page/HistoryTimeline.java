@@ -169,6 +169,7 @@ public final class HistoryTimeline {
             .toList(),
         occurrences.stream()
             .filter(each -> each.resource() == null || shown.contains(each.resource()))
-            .toList());
+            .toList(),
+        null);
   }
 }

@@ -75,7 +75,7 @@ final class OccurrenceFactory {
         describeTask(action, service)
             + describeFencing(action)
             + (outcome == null ? "" : ": " + outcome),
-        action.reason(),
+        findReason(action, decision),
         outcome != null,
         outcome == null && ROUTINE_TASKS.contains(action.task()),
         isFencing ? decision : null);
@@ -92,6 +92,13 @@ final class OccurrenceFactory {
         performed.service(),
         describeOutcome(performed),
         decision);
+  }
+
+  /** Returns why the cluster carries out an action; null if that is unknown. */
+  static @Nullable String findReason(Action action, @Nullable Decision decision) {
+    return decision == null || ROUTINE_TASKS.contains(action.task())
+        ? action.reason()
+        : decision.explanation().explainAction(action).orElse(action.reason());
   }
 
   /** Returns how an action has failed; null if it succeeded. */

@@ -52,7 +52,8 @@ final class ScenarioTimeline {
         AssessmentReport.date(scenario.startTime()),
         timeline.periods,
         timeline.recorder.finish(),
-        timeline.occurrences);
+        timeline.occurrences,
+        Downtime.describeAll(steps));
   }
 
   private void add(StepReport step) {

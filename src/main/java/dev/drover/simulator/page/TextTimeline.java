@@ -3,7 +3,6 @@ package dev.drover.simulator.page;
 import dev.drover.format.report.Columns;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
-import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.InstanceName;
 import dev.drover.simulator.ElapsedTimes;
 import dev.drover.simulator.StepReport;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 
 /** Writes a scenario for a terminal: events, actions with their reasons, and downtimes. */
 public final class TextTimeline {
@@ -33,29 +31,14 @@ public final class TextTimeline {
 
   /** Creates the timeline of a scenario. */
   public static String of(Scenario scenario, List<StepReport> steps) {
-    TextTimeline timeline = new TextTimeline(scenario.startTime(), findServices(steps));
+    TextTimeline timeline = new TextTimeline(scenario.startTime(), Downtime.findServices(steps));
     steps.forEach(timeline::addStep);
-    Instant end = steps.get(steps.size() - 1).endTime();
-    String downtimes =
-        timeline.services.stream()
-            .map(service -> new Downtime(service, steps).describe(end))
-            .collect(Collectors.joining(", "));
     return "Scenario %s\n\n%s\n\nDowntime: %s\n%s\n"
         .formatted(
             scenario.name(),
             String.join("\n", Columns.align(timeline.table)),
-            downtimes.isEmpty() ? "none" : downtimes,
+            Downtime.describeAll(steps),
             ScenarioReport.summarize(scenario.name(), steps));
-  }
-
-  private static List<String> findServices(List<StepReport> steps) {
-    return steps.stream()
-        .flatMap(step -> step.rounds().stream())
-        .flatMap(round -> round.decision().assessment().allResources())
-        .filter(resource -> resource.agent() != null && !resource.agent().isFenceDevice())
-        .map(ResourceAssessment::baseName)
-        .distinct()
-        .toList();
   }
 
   private void addStep(StepReport step) {
@@ -112,8 +95,7 @@ public final class TextTimeline {
     Action action = performed.action();
     String outcome = OccurrenceFactory.describeOutcome(performed);
     String task = OccurrenceFactory.describeTask(action, performed.service());
-    String reason =
-        decision.explanation().explainAction(action).orElse(Objects.toString(action.reason(), ""));
+    String reason = Objects.toString(OccurrenceFactory.findReason(action, decision), "");
     // A lost result follows the event that caused the loss.
     return new Row(
         performed.isResultLost() ? performed.endTime() : performed.startTime(),

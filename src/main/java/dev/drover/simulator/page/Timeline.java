@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param description what the scenario shows; may be empty
  * @param clock the time at the start, as text; null if the timeline has no times
  * @param periods the steps of a scenario, or the states before and after one decision
+ * @param downtime how long each service was down; null unless the timeline is that of a scenario
  */
 record Timeline(
     String title,
@@ -19,7 +20,8 @@ record Timeline(
     @Nullable String clock,
     List<Period> periods,
     List<NodeRow> nodes,
-    List<Occurrence> occurrences) {
+    List<Occurrence> occurrences,
+    @Nullable String downtime) {
   /**
    * A part of the timeline at whose end the cluster has nothing left to do.
    *

@@ -47,6 +47,7 @@ final class TimelineJson {
     json.writeText("title", timeline.title());
     json.writeText("description", timeline.description());
     json.writeText("clock", timeline.clock());
+    json.writeText("downtime", timeline.downtime());
     json.writeTextList("whyArguments", source.whyArguments());
     json.writeList("periods", timeline.periods(), this::write);
     json.writeList("nodes", timeline.nodes(), this::write);

@@ -42,6 +42,7 @@ final class ScenarioEventReader {
           "confirmed-down",
           "standby",
           "unstandby",
+          "switchover",
           "enters-maintenance",
           "leaves-maintenance",
           "reports",
@@ -89,6 +90,7 @@ final class ScenarioEventReader {
           "examination",
           "lags",
           "wait-skipped",
+          "switchover",
           "cleaned-up",
           "resource-options",
           "remove-constraint",
@@ -153,6 +155,7 @@ final class ScenarioEventReader {
           readNodeEvents(mapReader, eventName, attributeChange(Map.of("standby", "true")));
       case "unstandby" ->
           readNodeEvents(mapReader, eventName, attributeChange(Map.of("standby", "")));
+      case "switchover" -> List.of(readSwitchover(mapReader.requiredNode(eventName)));
       case "enters-maintenance" -> readMaintenance(mapReader, eventName, "true");
       case "leaves-maintenance" -> readMaintenance(mapReader, eventName, "");
       case "reports" -> List.of(readReportedAttribute(mapReader.requiredNode(eventName)));
@@ -385,6 +388,13 @@ final class ScenarioEventReader {
       problemCollector.add(fields.requiredNode("block-interval"), "a time of at least 1ms");
     }
     return new ChainEvent.IntervalChanges(interval);
+  }
+
+  private ScenarioEvent readSwitchover(YamlNode node) {
+    MapReader fields =
+        MapReader.open(node, "a switchover", List.of("resource", "to"), problemCollector);
+    return new ScenarioEvent.Switchover(
+        fields.name("resource", names::checkResource), fields.name("to", names::checkNode));
   }
 
   private ScenarioEvent readLag(YamlNode node) {

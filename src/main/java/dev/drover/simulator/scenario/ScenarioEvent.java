@@ -25,6 +25,7 @@ public sealed interface ScenarioEvent
         ScenarioEvent.NetworkHeals,
         ScenarioEvent.TicketChanged,
         ScenarioEvent.HandoverSkipped,
+        ScenarioEvent.Switchover,
         ScenarioEvent.FailuresCleanedUp {
 
   /** Describes the event in a sentence without a full stop. */
@@ -156,6 +157,14 @@ public sealed interface ScenarioEvent
     @Override
     public String description() {
       return "the network heals";
+    }
+  }
+
+  /** An operator moves a service, or its promoted role, and leaves no constraint. */
+  record Switchover(String resource, String node) implements ScenarioEvent {
+    @Override
+    public String description() {
+      return resource + " is switched over to " + node;
     }
   }
 

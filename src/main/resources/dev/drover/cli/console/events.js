@@ -24,7 +24,7 @@ function show() {
     ({time, text, problem, times, since}) => [timeText(time), [
       problem && box('span', 'badge error', 'problem'), ' ', ...prose(text),
       times > 1 && box('span', 'muted', ` (${times} times since ${timeText(since)})`)]], show);
-  fill(byId('event-list'), table(['Time', 'Event'], rows), buttons);
+  fill(byId('event-list'), events ? table(['Time', 'Event'], rows) : box('p', 'muted', 'Loading…'), buttons);
   fill(byId('fencing-list'), fencingTable('all', matches, show));
 }
 
@@ -34,6 +34,7 @@ export async function updateEvents() {
     return;
   }
   isLoading = true;
+  show();
   let shownText;
   while (!byId('view-events').hidden) {
     try {

@@ -448,6 +448,9 @@ function addHeader() {
     result.append(element('p', {class: failed.length > 0 ? 'failed' : ''},
       `${failed.length > 0 ? '✕' : '✓'} ${results.length - failed.length} of ${results.length} expectations passed`));
   }
+  if (data.downtime) {
+    result.append(element('p', {id: 'downtime'}, `Downtime: ${data.downtime}`));
+  }
   const items = [
     ...collect('problems').map((text) => element('span', {class: 'failed'}, text)),
     ...failed.map(({index, text}) => {

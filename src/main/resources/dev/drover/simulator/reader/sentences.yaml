@@ -88,6 +88,10 @@
 - event: {unstandby: $1}
   sentence: node(s) {names} leave(s) standby
   example: node "node1" leaves standby
+- event: {switchover: {resource: $1, to: $2}}
+  sentence: "{names} is/are switched over to {string}"
+  example: '"web" is switched over to "node2"'
+  check: $1 runs on $2
 - event: {enters-maintenance: cluster}
   sentence: the cluster enters maintenance mode
   example: the cluster enters maintenance mode

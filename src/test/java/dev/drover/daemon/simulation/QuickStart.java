@@ -24,11 +24,16 @@ record QuickStart(SiteConfiguration site, String clusterFile) {
   static final String PAGE = "docs/quick-start.md";
   private static final Pattern INIT_COMMAND =
       Pattern.compile("(?m)^\\w+# drover (cluster init .*)$");
-  private static final Pattern CLUSTER_FILE = Pattern.compile("(?s)```yaml\\n(.*?)```");
+
+  /** {@code ShippedStartersTest} compares this file with what the page's command writes. */
+  private static final String CLUSTER_FILE = "src/test/simulation/validators/quick-start.yaml";
 
   static QuickStart read(Path home) throws IOException, InputException {
     String page = Files.readString(home.resolve(PAGE));
-    return new QuickStart(initialize(find(INIT_COMMAND, page)), find(CLUSTER_FILE, page));
+    // The simulated machines have no files of their own.
+    String clusterFile =
+        Files.readString(home.resolve(CLUSTER_FILE)).replaceAll("secret-file:[\\w./-]+", "secret");
+    return new QuickStart(initialize(find(INIT_COMMAND, page)), clusterFile);
   }
 
   private static String find(Pattern pattern, String page) {

@@ -87,7 +87,7 @@ class PastMovesTest {
   void ruleIsNamedWhileItFiresAndAfterwards() throws Exception {
     assertThat(why(after(pairWithInfluence(), HOT), "Peer"))
         .isEqualTo(
-            "VIP1 runs on pcmk2: the rule \"Services leave a node above 80 °C\" keeps it away from pcmk1 (its temperature).");
+            "Peer runs on pcmk2: the rule \"Services leave a node above 80 °C\" keeps it away from pcmk1 (its temperature).");
     DecisionExplanation cool = after(pairWithInfluence(), HOT, COOL);
     assertThat(why(cool, "peerservice"))
         .isEqualTo(
@@ -227,10 +227,10 @@ class PastMovesTest {
                 after(pairWithInfluence(), report.formatted("backup"), "loses-power: pcmk1"),
                 "Peer"))
         .isEqualTo(
-            "VIP1 does not run: pcmk1 was fenced at TIME, and the rule \"A resource stays on its node during its backup\" holds the anti-colocated Ctz on pcmk2.");
+            "Peer's member VIP1 does not run: pcmk1 was fenced at TIME, and the rule \"A resource stays on its node during its backup\" holds the anti-colocated Ctz on pcmk2.");
     assertThat(why(after(pairWithInfluence(), report.formatted("rejects")), "Peer"))
         .isEqualTo(
-            "VIP1 runs on pcmk2: its score there is the highest, because of the rule \"A resource leaves a node that rejects it\" for Ctz and the colocation `Ctz-with-Peer` with Ctz.");
+            "Peer runs on pcmk2: its score there is the highest, because of the rule \"A resource leaves a node that rejects it\" for Ctz and the colocation `Ctz-with-Peer` with Ctz.");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.drover.simulator.page;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -66,6 +67,24 @@ class SimulationPageTest {
     Optional<Path> program = HeadlessBrowser.findProgram();
     assumeTrue(program.isPresent(), "no chromium on the path (Debian: apt-get install chromium)");
     return new HeadlessBrowser(program.orElseThrow(), folder.resolve("profile"));
+  }
+
+  @Test
+  void pageHasTheReasonsAndTheDowntimeOfTheTerminal() throws IOException {
+    JsonNode data = readData(run("simulate", "--output-as=html", FAILOVER));
+    List<String> terminal = run("simulate", "--timeline", FAILOVER).lines().toList();
+
+    assertThat(terminal).contains("Downtime: " + data.path("downtime").asText());
+    assertThat(data.get("occurrences"))
+        .filteredOn(each -> each.get("text").asText().matches("(start|stop) \\w+service"))
+        .hasSizeGreaterThan(3)
+        .allSatisfy(
+            action ->
+                assertThat(terminal)
+                    .anyMatch(
+                        line ->
+                            line.contains(action.get("text").asText())
+                                && line.endsWith(action.path("reason").asText("no reason"))));
   }
 
   @Test

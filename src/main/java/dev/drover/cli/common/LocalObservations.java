@@ -1,7 +1,6 @@
-package dev.drover.cli.configuration;
+package dev.drover.cli.common;
 
 import dev.drover.change.ObservationCollector;
-import dev.drover.cli.common.LocalAgents;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.xml.InvalidMetadataException;

@@ -1,0 +1,31 @@
+package dev.drover.cli.starter;
+
+import dev.drover.transport.peer.Address;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** An IP address that moves with a service. */
+record FloatingAddress(String ip, int prefixLength) {
+  static final String OPTION = "--address";
+  static final String LABEL = "IP/LENGTH";
+
+  private static final Pattern FORM = Pattern.compile("([^/]+)/([1-9]\\d{0,2})");
+
+  static FloatingAddress parse(String text) {
+    Matcher parts = FORM.matcher(text);
+    int maxLength = text.contains(":") ? 128 : 32;
+    if (!parts.matches()
+        || !Address.isIp(parts.group(1))
+        || Integer.parseInt(parts.group(2)) > maxLength) {
+      throw OptionValues.invalid(
+          OPTION,
+          text,
+          "an IP address with the prefix length of its network, such as 192.0.2.10/24");
+    }
+    return new FloatingAddress(parts.group(1), Integer.parseInt(parts.group(2)));
+  }
+
+  void addTo(TemplateValues values) {
+    values.put("ip", ip).put("prefix-length", String.valueOf(prefixLength));
+  }
+}

@@ -1,0 +1,60 @@
+package dev.drover.cli.starter;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Implements {@code drover config init proxy}. */
+@Command(
+    name = "proxy",
+    description = {
+      "Write a starter for a proxy on every node, and an address on one of them.",
+      "Two nodes without a witness need no fencing device. Both then have the address during a split."
+    },
+    footer =
+        "  drover config init proxy --node node1,node2 --address 192.0.2.10/24 --output-dir ./proxy")
+final class ProxyStarterCommand extends StarterCommand {
+  @Option(
+      names = "--unit",
+      paramLabel = "NAME",
+      description = "The systemd service of the proxy (default: haproxy).")
+  private String unitName = "haproxy";
+
+  @Option(
+      names = FloatingAddress.OPTION,
+      paramLabel = FloatingAddress.LABEL,
+      required = true,
+      description = "An unused address for clients, which stays with a working proxy.")
+  private String address = "";
+
+  @Option(
+      names = "--check-url",
+      paramLabel = "URL",
+      description = "A page that each node requests from its own proxy, to notice that it hangs.")
+  private @Nullable String checkUrl;
+
+  @Override
+  boolean needsFencing() {
+    return false;
+  }
+
+  @Override
+  Starter createStarter() {
+    ServiceUnit unit = ServiceUnit.parse("--unit", unitName);
+    TemplateValues values =
+        new TemplateValues()
+            .put("unit", unit.resourceName())
+            .put("agent", unit.agent())
+            .put("check-url", OptionValues.url("--check-url", checkUrl));
+    FloatingAddress.parse(address).addTo(values);
+    return new Starter(
+        "proxy",
+        "proxy",
+        "address",
+        values,
+        List.of(
+            "Let the proxy listen on all addresses, because it also runs on a node without the address.",
+            ServiceUnit.describeDisabling(List.of(unit))));
+  }
+}

@@ -1,0 +1,82 @@
+package dev.drover.cli.starter;
+
+import dev.drover.cli.common.UsageException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Implements {@code drover config init service}. */
+@Command(
+    name = "service",
+    description = "Write a starter for any systemd service, with an address and an optional disk.",
+    footer =
+        "  drover config init service --unit gitea --address 192.0.2.10/24 --output-dir ./gitea"
+            + StarterCommand.EXAMPLE_PAIR)
+final class ServiceStarterCommand extends StarterCommand {
+  @Option(
+      names = "--unit",
+      paramLabel = "NAME",
+      required = true,
+      description = "The systemd service.")
+  private String unitName = "";
+
+  @Option(
+      names = FloatingAddress.OPTION,
+      paramLabel = FloatingAddress.LABEL,
+      required = true,
+      description = "An unused address for clients, which moves with the service.")
+  private String address = "";
+
+  @Option(
+      names = "--check-url",
+      paramLabel = "URL",
+      description = "A page that each node requests from its own service, to notice that it hangs.")
+  private @Nullable String checkUrl;
+
+  @Option(
+      names = "--disk",
+      paramLabel = "DEVICE",
+      description = "A shared disk with the service's data, such as /dev/disk/by-label/data.")
+  private @Nullable String disk;
+
+  @Option(
+      names = "--mount-point",
+      paramLabel = "DIR",
+      description = "Where the active node mounts the disk.")
+  private @Nullable String mountPoint;
+
+  @Option(
+      names = "--fstype",
+      paramLabel = "TYPE",
+      description = "The file system on the disk (default: ext4).")
+  private @Nullable String fileSystem;
+
+  @Override
+  Starter createStarter() {
+    ServiceUnit unit = ServiceUnit.parse("--unit", unitName);
+    TemplateValues values =
+        new TemplateValues()
+            .put("unit", unit.resourceName())
+            .put("agent", unit.agent())
+            .put("check-url", OptionValues.url("--check-url", checkUrl));
+    FloatingAddress.parse(address).addTo(values);
+    List<String> preparations = new ArrayList<>();
+    preparations.add(ServiceUnit.describeDisabling(List.of(unit)));
+    if (disk != null && mountPoint != null) {
+      values
+          .put("device", OptionValues.absolutePath("--disk", disk))
+          .put("mount-point", OptionValues.absolutePath("--mount-point", mountPoint))
+          .put(
+              "fstype",
+              OptionValues.name("--fstype", Objects.requireNonNullElse(fileSystem, "ext4")));
+      preparations.add("On every node, unmount the shared disk, and remove it from /etc/fstab.");
+    } else if (disk != null || mountPoint != null || fileSystem != null) {
+      throw new UsageException(
+          "found an incomplete disk, expected both `--disk` and `--mount-point`");
+    }
+    return new Starter("service", "service", "service", values, preparations);
+  }
+}

@@ -1,0 +1,110 @@
+package dev.drover.cli.starter;
+
+import dev.drover.cli.common.UsageException;
+import dev.drover.model.NaturalOrder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The nodes of a starter, with their fencing devices. */
+record StarterMachines(List<String> nodes, List<String> witnesses, List<StarterDevice> devices) {
+  /**
+   * Checks that the machines can form a cluster.
+   *
+   * @param needsFencing whether even a pair must have devices
+   */
+  void check(boolean needsFencing) {
+    List<String> voters = new ArrayList<>();
+    nodes.forEach(node -> voters.add(OptionValues.name("--node", node)));
+    witnesses.forEach(witness -> voters.add(OptionValues.name("--witness", witness)));
+    Set<String> seen = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    for (String name : voters) {
+      if (!seen.add(name)) {
+        throw new UsageException("found `" + name + "` twice, expected each node once");
+      }
+    }
+    if (nodes.size() < 2 || voters.size() > 3) {
+      throw new UsageException(
+          "found the machines `%s`, expected two nodes, two nodes and a witness, or three nodes%nhint: you can add further nodes to the file afterwards"
+              .formatted(String.join(", ", voters)));
+    }
+    for (StarterDevice device : devices) {
+      if (!nodes.contains(device.node())) {
+        throw UsageException.unknownWord(
+            device.node(), "a name of `--node` as the target of a fencing device", nodes);
+      }
+    }
+    if (needsFencing || !isPair() || !devices.isEmpty()) {
+      nodes.forEach(this::requireDevice);
+    }
+  }
+
+  private void requireDevice(String node) {
+    if (devicesOf(node).isEmpty()) {
+      throw new UsageException(
+          "found no fencing device for `%1$s`, expected one for each node, because a silent machine may still run the service%nhint: add `--ipmi %1$s=USER@HOST`, or `--fence %1$s=AGENT,NAME=VALUE`"
+              .formatted(node));
+    }
+  }
+
+  boolean isPair() {
+    return nodes.size() + witnesses.size() == 2;
+  }
+
+  List<Path> secretFiles() {
+    return devices.stream().flatMap(device -> device.secretFiles().stream()).toList();
+  }
+
+  void addTo(TemplateValues values) {
+    // Of equal nodes, a service begins on the one whose name comes first.
+    List<String> sorted = nodes.stream().sorted(NaturalOrder.NAMES).toList();
+    values
+        .putList("nodes", sorted)
+        .putList("witnesses", witnesses)
+        .put("first", sorted.get(0))
+        .put("second", sorted.get(1))
+        .putList("others", sorted.subList(1, sorted.size()))
+        .putList("devices-of-first", namesOf(devicesOf(sorted.get(0))));
+    if (isPair()) {
+      values.setFlag("pair");
+    }
+    for (StarterDevice device : devices) {
+      values
+          .addRow("devices")
+          .put("name", device.name())
+          .put("agent", device.agent())
+          .put("node", device.node())
+          .putMap("parameters", device.parameters());
+    }
+    sorted.stream()
+        .filter(node -> devicesOf(node).size() > 1)
+        .forEach(node -> addLevels(node, values));
+  }
+
+  private void addLevels(String node, TemplateValues values) {
+    Map<Integer, List<StarterDevice>> levels =
+        devicesOf(node).stream()
+            .collect(
+                Collectors.groupingBy(StarterDevice::level, TreeMap::new, Collectors.toList()));
+    levels.forEach(
+        (level, members) ->
+            values
+                .addRow("levels")
+                .put("node", node)
+                .put("level", level.toString())
+                .putList("devices", namesOf(members)));
+  }
+
+  private List<StarterDevice> devicesOf(String node) {
+    return devices.stream().filter(device -> device.node().equals(node)).toList();
+  }
+
+  private static List<String> namesOf(List<StarterDevice> selected) {
+    return selected.stream().map(StarterDevice::name).toList();
+  }
+}

@@ -1,0 +1,88 @@
+package dev.drover.cli.starter;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Writes the starter for a validator that changes places with a follower. */
+abstract class ValidatorStarterCommand extends StarterCommand {
+  @Option(
+      names = "--unit",
+      paramLabel = "NAME",
+      description = "The systemd service that signs (default: validator).")
+  private String unitName = "validator";
+
+  @Option(
+      names = "--follower-unit",
+      paramLabel = "NAME",
+      description =
+          "The same client without the key, which uses the validator's chain database and port (default: follower).")
+  private String followerName = "follower";
+
+  @Option(
+      names = FloatingAddress.OPTION,
+      paramLabel = FloatingAddress.LABEL,
+      description = "An address that moves with the validator, if it needs one.")
+  private @Nullable String address;
+
+  /** Implements {@code drover config init icon}. */
+  @Command(
+      name = "icon",
+      description = "Write a starter for a validator of ICON.",
+      footer = "  drover config init icon --output-dir ./icon" + EXAMPLE_PAIR)
+  static final class Icon extends ValidatorStarterCommand {
+    @Option(
+        names = "--rpc-port",
+        paramLabel = "PORT",
+        description = "The port of the client's API on 127.0.0.1 (default: 9000).")
+    private int port = 9000;
+
+    @Override
+    Starter createStarter() {
+      return createFor("icon", OptionValues.localUrl("--rpc-port", port, "/api/v3"));
+    }
+  }
+
+  /** Implements {@code drover config init cometbft}. */
+  @Command(
+      name = "cometbft",
+      description = "Write a starter for a validator of a CometBFT chain.",
+      footer = "  drover config init cometbft --output-dir ./cometbft" + EXAMPLE_PAIR)
+  static final class CometBft extends ValidatorStarterCommand {
+    @Option(
+        names = "--rpc-port",
+        paramLabel = "PORT",
+        description = "The port of the client's API on 127.0.0.1 (default: 26657).")
+    private int port = 26_657;
+
+    @Override
+    Starter createStarter() {
+      return createFor("cometbft", OptionValues.localUrl("--rpc-port", port, "/status"));
+    }
+  }
+
+  final Starter createFor(String chain, String blockUrl) {
+    ServiceUnit validator = ServiceUnit.parse("--unit", unitName);
+    ServiceUnit follower = ServiceUnit.parse("--follower-unit", followerName);
+    List<ServiceUnit> units = List.of(validator, follower);
+    ServiceUnit.requireDistinct(units);
+    TemplateValues values =
+        new TemplateValues()
+            .put("agent", validator.agent())
+            .put("follower-agent", follower.agent())
+            .put("chain", chain)
+            .put("block-url", blockUrl);
+    if (address != null) {
+      FloatingAddress.parse(address).addTo(values);
+    }
+    return new Starter(
+        "validator",
+        "validator",
+        address == null ? "validator" : "signer",
+        values,
+        List.of(
+            "Stop every other client that has the key, and check that the follower cannot sign.",
+            ServiceUnit.describeDisabling(units)));
+  }
+}

@@ -1,0 +1,3 @@
+%if cluster
+cluster: ${cluster}
+%end

@@ -1,0 +1,58 @@
+# Replicated PostgreSQL. Clients and the standby connect to an address that follows the primary. A former primary rejoins
+# by itself, which OVERWRITES ITS DATA with that of the new primary. See docs/postgresql.md.
+%include name.yaml
+
+options:
+  %include fencing-options.yaml
+  # `drover status` reports a failed check of a node. Nothing moves, because of `allow-unhealthy-nodes`.
+  node-health-strategy: migrate-on-red
+
+defaults:
+  resource: {resource-stickiness: 10, migration-threshold: 5, allow-unhealthy-nodes: true}
+  operation: {timeout: 60s}
+
+%include nodes.yaml
+
+resources:
+  - clone: db-clone
+    options: {promotable: true, notify: true, priority: 10}
+    of:
+      primitive: db
+      agent: ocf:drover:pgsql-rejoin
+      # A primary that keeps crashing is promoted again, because it may have commits that the standby lacks.
+      options: {migration-threshold: INFINITY}
+      parameters:
+        bindir: ${bindir}
+        pgdata: ${pgdata}
+        datadir: ${datadir}
+        rejoin_source: ${rejoin-source}
+        # A standby is not promoted if it had not received this many bytes of the primary's WAL.
+        maxlag: 16777216
+      operations:
+        # A primary that has crashed is recovered and promoted again.
+        - {operation: monitor, interval: 3s, role: Promoted, on-fail: demote}
+        - {operation: monitor, interval: 4s, role: Unpromoted}
+        # These two include a crash recovery. The agent fails them after two minutes without progress.
+        - {operation: start, timeout: 24h}
+        - {operation: demote, timeout: 24h}
+
+  %include address.yaml
+    options: {failure-timeout: 1h}
+  %include devices.yaml
+%include levels.yaml
+
+checks:
+  db-streaming: {command: /usr/lib/ocf/lib/drover/pgsql-check streaming, interval: 5s}
+  db-lag: {command: /usr/lib/ocf/lib/drover/pgsql-check lag, interval: 5s, attribute: db-lag}
+  db-waiting-commits:
+    {command: /usr/lib/ocf/lib/drover/pgsql-check waiting-commits, interval: 5s, expect: "0", failures: 2}
+
+constraints:
+  - {colocate: address, with: db-clone, with-role: Promoted, score: INFINITY}
+  - {order: [promote db-clone, start address], symmetrical: false}
+  # The address stays until the demotion has completed, so that the standby receives the last WAL records.
+  - {order: [demote db-clone, stop address], symmetrical: false}
+  # The agent sets this attribute while it repairs the data, or the server is still starting.
+  - {id: db-rejoining, locate: db-clone, role: Promoted, where: {attribute: db-rejoin, defined: true}, score: -INFINITY}
+  # A promotion first replays all WAL. It waits until at most 256 MB are left, so that it does not time out.
+  - {id: db-replaying, locate: db-clone, role: Promoted, where: {attribute: db-lag, more-than: 268435456}, score: -INFINITY}

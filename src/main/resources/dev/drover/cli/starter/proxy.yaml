@@ -1,0 +1,47 @@
+# A proxy runs on every machine, and an address on one of them. See docs/keepalived.md.
+%include name.yaml
+
+options:
+  %if devices
+  %include fencing-options.yaml
+  %end
+  %unless devices
+  # Both machines have the address during a split. Both site files need `reach`.
+  fencing-enabled: false
+  %end
+  %if failed-stop-blocks
+  x-suppress-failed-stop-blocks: There is no fencing device. Removing an address hardly ever fails.
+  %end
+
+defaults:
+  # The address does not move back. After its third failure, a proxy pauses for ten minutes, unless it then runs nowhere.
+  resource: {resource-stickiness: 100, migration-threshold: 3, failure-timeout: 10min, x-drover-retry-after: 10s}
+
+%include nodes.yaml
+
+resources:
+  - clone: proxies
+    of:
+      primitive: ${unit}
+      agent: ${agent}
+      %unless devices
+      options: {x-drover-safe-to-run-twice: true}
+      %end
+      # The timeout must exceed that of the unit, which is 90 s by default.
+      operations: {monitor: 10s, stop: {timeout: 100s}}
+      %if check-url
+      checks:
+        up: {http: ${check-url}, interval: 1s, timeout: 1s, failures: 2, startup: 10s}
+      %end
+  %include address.yaml
+    %unless devices
+    options: {x-drover-safe-to-run-twice: true}
+    %end
+  %if devices
+    options: {priority: 10}
+  %include devices.yaml
+  %end
+%include levels.yaml
+
+constraints:
+  - {colocate: address, with: proxies, score: INFINITY}

@@ -1,0 +1,35 @@
+# A systemd service runs on one machine, and its address moves with it. See docs/starters.md.
+%include name.yaml
+
+options:
+  %include fencing-options.yaml
+
+%include defaults.yaml
+
+%include nodes.yaml
+
+resources:
+  # The members run on the same node. They start in this order, and stop in the reverse one.
+  - group: service
+    options: {priority: 10}
+    members:
+      %if device
+      # All nodes must see this same disk, and none may mount it at boot.
+      - primitive: disk
+        agent: ocf:heartbeat:Filesystem
+        parameters: {device: ${device}, directory: ${mount-point}, fstype: ${fstype}}
+        operations: {monitor: {interval: 20s, timeout: 40s}, start: {timeout: 60s}, stop: {timeout: 60s}}
+      %end
+      %include address.yaml
+      - primitive: ${unit}
+        agent: ${agent}
+        # Only Drover can start the unit: no other unit, no socket, and no `systemctl start`.
+        options: {x-drover-refuse-foreign-starts: true}
+        # These timeouts must exceed those of the unit, which are 90 s by default.
+        operations: {monitor: 10s, start: {timeout: 100s}, stop: {timeout: 100s}}
+        %if check-url
+        checks:
+          up: {http: ${check-url}, startup: 2min}
+        %end
+  %include devices.yaml
+%include levels.yaml

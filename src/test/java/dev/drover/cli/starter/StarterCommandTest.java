@@ -1,0 +1,188 @@
+package dev.drover.cli.starter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.config.SettingSet;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests what {@code config init} rejects, and how it treats files, secrets and the user's text. */
+@ResourceLock("System.in")
+class StarterCommandTest {
+  private static final String PAIR =
+      " --node a,b --ipmi a=admin@192.0.2.201 --ipmi b=admin@192.0.2.202";
+  private static final String SERVICE = "service --unit web --address 192.0.2.10/24" + PAIR;
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      icon --node a                                        | expected two nodes
+      icon PAIR --node c --witness d                       | expected two nodes
+      icon PAIR --witness A                                | `A` twice
+      icon --node a,b:c                                    | expected a name
+      icon --node a,b                                      | no fencing device for `a`
+      icon PAIR --node c                                   | no fencing device for `c`
+      icon PAIR --ipmi c=admin@192.0.2.203                 | found `c`, expected a name of `--node`
+      icon PAIR --ipmi a=admin:hunter22@192.0.2.203        | without a password
+      icon PAIR --ipmi a=admin@192.0.2.333                 | expected NODE=USER@HOST
+      icon PAIR --fence a=fence_apc,password=hunter22      | --ask-passwords
+      icon PAIR --fence a=../fence_apc,password=hunter22   | expected NODE=AGENT
+      icon PAIR --fence a=fence_apc,plug                   | `plug` without a value
+      icon PAIR --fence a=fence_apc,plug=1,plug=2          | `plug` twice
+      icon PAIR --fence a=fence_apc,level=0                | the level `0`
+      icon PAIR --fence a=fence_apc,pcmk_host_list=b       | no further targets
+      icon PAIR --node c --ipmi c=admin@192.0.2.201        | [fencing-same-target]
+      icon PAIR --address 192.0.2.201/24                   | [address-of-fencing-device]
+      icon PAIR --address 192.0.2.10                       | prefix length
+      icon PAIR --address 192.0.2.10/33                    | prefix length
+      icon PAIR --unit follower.service                    | the unit `follower` twice
+      icon PAIR --unit chain.target                        | a systemd service
+      cometbft PAIR --rpc-port 0                           | a port from 1
+      ethereum PAIR --genesis-time 1606824023000           | in seconds
+      proxy --node a,b --witness c --address 192.0.2.10/24 | no fencing device for `a`
+      service PAIR --unit signer --address 192.0.2.10/24   | [signer-without-handover]
+      SERVICE --disk /dev/sdb                              | both `--disk` and `--mount-point`
+      SERVICE --disk /dev/sdb --mount-point srv            | an absolute path
+      SERVICE --check-url 127.0.0.1:80                     | a URL such as
+      SERVICE --check-url http://me:hunter22@127.0.0.1/    | a secret in `--check-url`
+      """)
+  void badOptionsWriteNothing(String arguments, String cause) {
+    assertThat(init(arguments.replace("PAIR", PAIR).replace("SERVICE", SERVICE)).expect(64))
+        .contains(cause)
+        .doesNotContain("hunter22");
+    assertThat(folder).isEmptyDirectory();
+  }
+
+  @Test
+  void textStaysTextAndTheSchemaExists() throws Exception {
+    String text = "/srv/a: b, {c} #d \"e\" 'f' \\n $1 ${ip} é";
+    CommandResult.run(
+            "config init " + SERVICE,
+            "--disk",
+            "/dev/sdb",
+            "--mount-point",
+            text,
+            "--output-dir",
+            folder)
+        .expect(0);
+    String file = Files.readString(folder.resolve("cluster.yaml"));
+
+    assertThat(
+            ClusterFileReader.read(file, "cluster.yaml")
+                .configuration()
+                .resources()
+                .get(0)
+                .selfAndDescendants()
+                .map(resource -> SettingSet.combine(resource.parameters()).get("directory")))
+        .contains(text);
+    String schema =
+        file.lines().findFirst().orElseThrow().replace("# yaml-language-server: $schema=", "");
+    assertThat(Path.of(URI.create(schema))).isRegularFile();
+    CommandResult.run("test --strict", folder).expect(0);
+  }
+
+  @Test
+  void devicesOfTwoPowerSuppliesShareALevel() {
+    String outlet = " --fence a=fence_apc,username=apc,plug=1,level=2,ip=";
+    init(SERVICE + outlet + "192.0.2.211" + outlet + "192.0.2.212").expect(0);
+
+    assertThat(folder.resolve("cluster.yaml"))
+        .content()
+        .contains("level: 1, devices: [fence-a]", "level: 2, devices: [fence2-a, fence3-a]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cluster.yaml", "cluster.feature", "secrets/fence-b.password"})
+  void notEvenADanglingLinkIsOverwritten(String name) throws IOException {
+    Files.createDirectory(folder.resolve("secrets"));
+    Files.createSymbolicLink(folder.resolve(name), folder.resolve("target"));
+
+    assertThat(initWithPasswords("one\ntwo\n").expect(73))
+        .contains(name + ": already exists\nhint: ");
+    try (Stream<Path> files = Files.walk(folder)) {
+      assertThat(files.filter(Files::isRegularFile)).isEmpty();
+    }
+  }
+
+  @Test
+  void passwordsAreOnlyInPrivateFiles() throws IOException {
+    assertThat(initWithPasswords("hunter22\r\n hunter: 23").expect(0)).doesNotContain("hunter");
+    Path secret = folder.resolve("secrets/fence-a.password");
+
+    assertThat(Files.readString(secret)).isEqualTo("hunter22\n");
+    assertThat(secret.resolveSibling("fence-b.password")).hasContent(" hunter: 23");
+    assertThat(Files.getPosixFilePermissions(secret))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    assertThat(Files.getPosixFilePermissions(secret.getParent()))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    assertThat(folder.resolve("cluster.yaml"))
+        .content()
+        .contains("secret-file:" + secret)
+        .doesNotContain("hunter");
+  }
+
+  @Test
+  void missingPasswordWritesNothing() {
+    assertThat(initWithPasswords("one\n").expect(64))
+        .contains("no valid secret for `fence-b.password`");
+    assertThat(folder).isEmptyDirectory();
+  }
+
+  @Test
+  void failedWriteLeavesNoFiles() throws IOException {
+    Files.createFile(folder.resolve("secrets"));
+
+    initWithPasswords("one\ntwo\n").expect(73);
+    assertThat(folder.toFile().list()).containsExactly("secrets");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', true", "--reach 192.0.2.254, false", "--witness c=192.0.2.3, false"})
+  void clusterInitWarnsOfAPairWithoutReach(String option, boolean warns) {
+    String output =
+        CommandResult.run(
+                "cluster init --cluster c --member a=192.0.2.1 --member b=192.0.2.2 " + option,
+                "--output-dir",
+                folder.resolve("c"))
+            .expect(0);
+
+    assertThat(output.contains("warning: this pair has no `--reach`")).as(output).isEqualTo(warns);
+  }
+
+  private CommandResult init(String arguments) {
+    return CommandResult.run(
+        "config init " + arguments,
+        "--output-dir",
+        folder,
+        "--secrets-dir",
+        folder.resolve("secrets"));
+  }
+
+  private CommandResult initWithPasswords(String input) {
+    InputStream former = System.in;
+    System.setIn(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)));
+    try {
+      return init(SERVICE + " --force --ask-passwords");
+    } finally {
+      System.setIn(former);
+    }
+  }
+}

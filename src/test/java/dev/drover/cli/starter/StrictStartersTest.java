@@ -1,0 +1,93 @@
+package dev.drover.cli.starter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.levels.TestLevel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that each unedited starter passes {@code verify}, {@code test} and {@code explore}. */
+@Tag(TestLevel.SWEEPS)
+class StrictStartersTest {
+  private static final String ADDRESS = " --address 192.0.2.10/24";
+  private static final String CHECK = " --check-url http://127.0.0.1:8080/up";
+  private static final String PAIR =
+      " --node elm,ash --ipmi ash=admin@192.0.2.201 --ipmi elm=admin@192.0.2.202";
+  private static final String OUTLETS =
+      " --fence ash=fence_apc,ip=192.0.2.211,username=apc,plug=1 --fence elm=fence_apc,ip=192.0.2.211,username=apc,plug=2";
+  private static final List<String> SHARED_POWER = List.of("fencing-shares-power");
+
+  @TempDir Path folder;
+
+  static Stream<String> kinds() {
+    return Stream.of(
+        "icon",
+        "cometbft" + ADDRESS,
+        "ethereum",
+        "postgresql --major-version 15" + ADDRESS,
+        "proxy" + ADDRESS + CHECK,
+        "service --unit gitea --disk /dev/disk/by-label/gitea --mount-point /var/lib/gitea"
+            + ADDRESS
+            + CHECK);
+  }
+
+  @ParameterizedTest
+  @MethodSource("kinds")
+  void pairWithControllers(String kind) throws IOException {
+    assertStrict(kind + PAIR, SHARED_POWER);
+  }
+
+  @ParameterizedTest
+  @MethodSource("kinds")
+  void witnessAndOutlets(String kind) throws IOException {
+    assertStrict(kind + PAIR + OUTLETS + " --witness yew", List.of());
+  }
+
+  @ParameterizedTest
+  @MethodSource("kinds")
+  void threeNodes(String kind) throws IOException {
+    assertStrict(kind + PAIR + " --node oak --ipmi oak=admin@192.0.2.203", SHARED_POWER);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"ash,elm" + CHECK, "node10,node9", "B,a", "null,010", "proxy.example.org,no"})
+  void proxyWithoutDevices(String nodes) throws IOException {
+    assertStrict("proxy" + ADDRESS + " --node " + nodes, List.of("failed-stop-blocks"));
+  }
+
+  @Test
+  void serviceWithoutDiskOnIpv6() throws IOException {
+    assertStrict(
+        "service --unit php8.2-fpm@shop --address 2001:db8::10/64" + PAIR + OUTLETS, List.of());
+  }
+
+  private void assertStrict(String arguments, List<String> suppressions) throws IOException {
+    String output = CommandResult.run("config init " + arguments, "--output-dir", folder).expect(0);
+    Path file = folder.resolve("cluster.yaml");
+
+    assertThat(findAll("x-suppress-([a-z-]+)", Files.readString(file))).isEqualTo(suppressions);
+    assertThat(findAll("\\[([a-z-]+)]\nhint: the cluster file suppresses", output))
+        .isEqualTo(suppressions);
+    CommandResult.run("cluster verify --strict", file).expect(0);
+    assertThat(CommandResult.run("test --strict", folder).expect(0))
+        .containsPattern("[34] scenarios passed");
+    CommandResult.run(
+            "explore --strict --threads 1", file, "--output-dir", folder.resolve("violations"))
+        .expect(0);
+  }
+
+  private static List<String> findAll(String pattern, String text) {
+    return Pattern.compile(pattern).matcher(text).results().map(found -> found.group(1)).toList();
+  }
+}
