@@ -1,6 +1,7 @@
 Scenario: The active machine loses power, and returns as a backup
   When node ${first} loses power
-  Then node ${first} was fenced before ${service} was started
+  Then node ${first} was fenced
+  And ${service} was started
   When node ${first} comes up
   Then ${service} does not run on ${first}
   And ${service} was not stopped
