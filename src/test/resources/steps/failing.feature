@@ -9,6 +9,8 @@ Feature: Every check can fail
     Then "shop" runs on "elm"
     # found: shop runs on ash
     And "shop" does not run on "ash"
+    # found: shop runs on ash
+    And "shop" runs nowhere
     # found: web runs on ash
     And "web" runs nowhere
     # found: web is not unmanaged

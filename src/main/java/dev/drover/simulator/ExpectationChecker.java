@@ -64,7 +64,7 @@ public final class ExpectationChecker {
   /** Describes what is true instead; empty if the expectation passes. */
   private Optional<String> findMismatch(Expectation expectation) {
     if (expectation instanceof Expectation.Runs runs) {
-      return checkRuns(runs);
+      return checkRuns(runs.resource(), runs.role(), runs.nodes());
     } else if (expectation instanceof Expectation.DoesNotRun absent) {
       return checkDoesNotRun(absent);
     } else if (expectation instanceof Expectation.ActionDoneInTime timed) {
@@ -72,14 +72,7 @@ public final class ExpectationChecker {
     } else if (expectation instanceof Expectation.ActionNotDoneWithin timed) {
       return new TimingChecks(step, earlierActions).check(timed);
     } else if (expectation instanceof Expectation.Stopped stopped) {
-      List<String> services = services(stopped.resource());
-      boolean stops =
-          services.stream()
-              .allMatch(
-                  service ->
-                      SimulatedMachines.rolesByMachine(step.servicesAfter(), service).isEmpty());
-      return mismatchUnless(
-          stops, () -> SimulatedMachines.describe(services, step.servicesAfter()));
+      return checkRuns(stopped.resource(), null, List.of());
     } else if (expectation instanceof Expectation.NodeIs is) {
       return checkViews(is.seenBy(), view -> checkNodeCondition(view, is));
     } else if (expectation instanceof Expectation.ResourceIs is) {
@@ -195,18 +188,19 @@ public final class ExpectationChecker {
     return ServiceNames.primitivesOf(configuration, resource).toList();
   }
 
-  private Optional<String> checkRuns(Expectation.Runs runs) {
-    for (String service : services(runs.resource())) {
+  private Optional<String> checkRuns(
+      String resource, @Nullable Role role, List<String> expectedNodes) {
+    for (String service : services(resource)) {
       Map<String, Role> rolesByMachine =
           SimulatedMachines.rolesByMachine(step.servicesAfter(), service);
       // If a role is expected, instances in other roles do not matter.
       Set<String> nodes =
           rolesByMachine.entrySet().stream()
-              .filter(place -> runs.role() == null || matchesRole(place.getValue(), runs.role()))
+              .filter(place -> role == null || matchesRole(place.getValue(), role))
               .map(Map.Entry::getKey)
               .collect(Collectors.toSet());
-      if (!nodes.equals(new HashSet<>(runs.nodes()))) {
-        return Optional.of(describePart(runs.resource(), service, rolesByMachine));
+      if (!nodes.equals(new HashSet<>(expectedNodes))) {
+        return Optional.of(describePart(resource, service, rolesByMachine));
       }
     }
     return Optional.empty();
@@ -228,12 +222,8 @@ public final class ExpectationChecker {
 
   /** Describes where a service runs, with the group that the expectation names. */
   private String describePart(String resource, String service, Map<String, Role> rolesByMachine) {
-    List<String> members = services(resource);
-    if (members.size() == 1) {
-      return SimulatedMachines.describe(service, rolesByMachine);
-    }
     boolean areTogether =
-        members.stream()
+        services(resource).stream()
             .map(member -> SimulatedMachines.rolesByMachine(step.servicesAfter(), member))
             .allMatch(rolesByMachine::equals);
     return SimulatedMachines.describe(

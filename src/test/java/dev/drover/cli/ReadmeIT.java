@@ -109,6 +109,14 @@ final class ReadmeIT {
   }
 
   @Test
+  void exampleThatIsNotInTheCurrentDirectoryGetsAHint() throws Exception {
+    Result result = runInCopy("cd rules; ../drover simulate scenarios/haproxy/cluster.yaml");
+
+    assertThat(result.output())
+        .containsPattern("file not found\nhint: did you mean `/.*scenarios/haproxy/cluster.yaml`");
+  }
+
+  @Test
   void examplesAlsoWorkWithACib() throws Exception {
     Result result =
         runInCopy(

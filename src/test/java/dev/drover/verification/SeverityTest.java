@@ -68,6 +68,14 @@ class SeverityTest {
   }
 
   @Test
+  void missingUnitMayBeMasked() throws InputException {
+    assertThat(
+            rejection(new MissingAgent("web", "a", ""), new MissingAgent("web", "b", ""))
+                .orElseThrow())
+        .contains("systemd:web is masked or not installed on any node");
+  }
+
+  @Test
   void probedVoterIsReportedOnceWithItsConsequence() throws InputException {
     assertThat(
             find(

@@ -45,6 +45,8 @@ public final class InstalledAgentInventory {
                     agent
                         + SpellingSuggestion.closest(
                                 agent.toString(), installed.findAgents(agent.standard()))
+                            // A masked unit is listed, and would be the closest to its own name.
+                            .filter(suggestion -> installed.isInstalled(AgentId.parse(suggestion)))
                             .map(suggestion -> SUGGESTION_SEPARATOR + suggestion)
                             .orElse(""))
             .collect(Collectors.joining("\n"));

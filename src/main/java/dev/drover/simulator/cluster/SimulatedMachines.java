@@ -346,12 +346,4 @@ public final class SimulatedMachines {
                     : place.getKey() + " as " + place.getValue())
         .collect(Collectors.joining(" and ", name + " runs on ", ""));
   }
-
-  /** Describes where each service runs. */
-  public static String describe(
-      List<String> names, Map<String, Map<String, Role>> runningServices) {
-    return names.stream()
-        .map(name -> describe(name, rolesByMachine(runningServices, name)))
-        .collect(Collectors.joining(", "));
-  }
 }

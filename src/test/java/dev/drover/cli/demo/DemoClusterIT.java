@@ -35,6 +35,10 @@ class DemoClusterIT {
     Path temporaryFolder = folder.toRealPath();
     try (DemoProcess demo = new DemoProcess(temporaryFolder)) {
       for (String line : readmeLines()) {
+        if (line.equals(PROMPT + "quit")) {
+          demo.type("why Peer");
+          demo.waitForRestOf("Peer runs on pcmk2");
+        }
         if (line.startsWith(PROMPT)) {
           demo.type(line.substring(PROMPT.length()));
         }

@@ -63,6 +63,45 @@ class TestCommandTest {
   }
 
   @Test
+  void switchoverMovesAPromotedRoleAndNeedsOneActiveNode() throws IOException {
+    Files.writeString(
+        folder.resolve("cluster.yaml"),
+        """
+        options: {fencing-enabled: false}
+        defaults: {resource: {resource-stickiness: 100}}
+        nodes: [a, b]
+        resources:
+          - {clone: dbs, options: {promotable: true}, of: {primitive: db, agent: "ocf:test:db"}}
+          - {clone: webs, of: {primitive: web, agent: "systemd:nginx"}}
+        """);
+    Path feature =
+        Files.writeString(
+            folder.resolve("web.feature"),
+            """
+        Feature: f
+          Background:
+            Given the cluster in "cluster.yaml"
+          Scenario: promoted
+            When attribute "master-db" of node "a" is set to "10"
+            And attribute "master-db" of node "b" is set to "10"
+            Then "db" is promoted on "a"
+            When "db" is switched over to "b"
+            Then "db" is promoted on "b"
+            And "db" was not stopped
+            # A constraint that was left would outweigh this score.
+            When attribute "master-db" of node "a" is set to "1000"
+            Then "db" is promoted on "a"
+          Scenario: everywhere
+            When "webs" is switched over to "b"
+            Then "web" runs on "a", "b"
+        """);
+
+    assertThat(run("test", feature.toString()))
+        .contains(
+            "webs serves on 2 nodes, but a switchover needs exactly one", "1 scenario passed");
+  }
+
+  @Test
   void exampleInTheManualPrintsWhatItShows() throws IOException {
     String page = Files.readString(Path.of("docs/policy-tests.md"));
     Files.writeString(folder.resolve("cluster.yaml"), codeBlock(page, "```yaml\n"));

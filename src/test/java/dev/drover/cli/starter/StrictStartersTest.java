@@ -3,6 +3,7 @@ package dev.drover.cli.starter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.levels.TestLevel;
+import dev.drover.policy.Sweeps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that each unedited starter passes {@code verify}, {@code test} and {@code explore}. */
 @Tag(TestLevel.SWEEPS)
@@ -41,6 +41,16 @@ class StrictStartersTest {
             + CHECK);
   }
 
+  static Stream<String> sampleOfKinds() {
+    return Sweeps.IS_EXHAUSTIVE ? kinds() : Stream.of("service --unit gitea" + ADDRESS);
+  }
+
+  /** Returns names that are hard to sort, or that mean something in YAML. */
+  static Stream<String> unusualNodes() {
+    Stream<String> all = Stream.of("null,010", "node10,node9", "B,a", "proxy.example.org,no");
+    return Sweeps.IS_EXHAUSTIVE ? all : all.limit(1);
+  }
+
   @ParameterizedTest
   @MethodSource("kinds")
   void pairWithControllers(String kind) throws IOException {
@@ -48,22 +58,21 @@ class StrictStartersTest {
   }
 
   @ParameterizedTest
-  @MethodSource("kinds")
+  @MethodSource("sampleOfKinds")
   void witnessAndOutlets(String kind) throws IOException {
     assertStrict(kind + PAIR + OUTLETS + " --witness yew", List.of());
   }
 
   @ParameterizedTest
-  @MethodSource("kinds")
+  @MethodSource("sampleOfKinds")
   void threeNodes(String kind) throws IOException {
     assertStrict(kind + PAIR + " --node oak --ipmi oak=admin@192.0.2.203", SHARED_POWER);
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"ash,elm" + CHECK, "node10,node9", "B,a", "null,010", "proxy.example.org,no"})
+  @MethodSource("unusualNodes")
   void proxyWithoutDevices(String nodes) throws IOException {
-    assertStrict("proxy" + ADDRESS + " --node " + nodes, List.of("failed-stop-blocks"));
+    assertStrict("proxy" + ADDRESS + CHECK + " --node " + nodes, List.of("failed-stop-blocks"));
   }
 
   @Test

@@ -29,6 +29,7 @@ class MissingAgentsTest {
     install("sbin/fence_ipmilan");
     install("units/nginx.service");
     install("units/getty@.service");
+    Files.createSymbolicLink(folder.resolve("units/masked.service"), Path.of("/dev/null"));
     InstalledAgents installed =
         new InstalledAgents(
             folder.resolve("ocf"),
@@ -49,13 +50,18 @@ class MissingAgentsTest {
             "ocf:test:../web",
             "stonith:fence_ipmlan",
             "systemd:ngnix",
+            "systemd:masked",
             "compose:shop");
 
     ClusterMessage.CommandResponse answer =
         InstalledAgentInventory.findMissingAgents(installed, all);
+    // JUnit would warn of a link that leaves the temporary directory.
+    Files.delete(folder.resolve("units/masked.service"));
     Map<String, String> missing = InstalledAgentInventory.readMissingAgents(answer);
     assertEquals(
         Map.of(
+            "systemd:masked",
+            "",
             "compose:shop",
             "",
             "ocf:test:../web",

@@ -50,6 +50,7 @@ class TypingMistakesTest {
         "parameters: {ip: 192.0.2.1\u00a0} | c:5:22: found a no-break space at the beginning or end of a text, expected an ordinary space, or quotes around the text",
         "options: {ip: 192.0.2.1} | c:5:15: found `ip`, expected the name of an option (resource) hint: move agent parameters under `parameters`",
         "options: {on-fail: stop} | c:5:15: found `on-fail`, expected the name of an option (resource) hint: set it on an operation, under `operations`",
+        "options: {stickiness: 5} | c:5:15: found `stickiness`, expected the name of an option (resource) hint: did you mean `resource-stickiness`?",
         "options: {retry-after: 5s} | c:5:15: found `retry-after`, expected the name of an option (resource) hint: did you mean `x-drover-retry-after`?",
         "params: {ip: 192.0.2.1} | c:5:5: found `params`, expected one of primitive, agent, template, options, parameters, utilization, operations, checks, roles in a primitive hint: did you mean `parameters`?",
       })
