@@ -29,7 +29,8 @@ steps:
   - when: [comes-up: n1]
 ---
 scenario: group-stickiness-adds-up
-# why site: ip runs on n1: its score there is the highest, because of its `resource-stickiness`, despite the constraint `prefer-n2`.
+# why site: site runs on n1: its score there is the highest, because of its `resource-stickiness`, despite the constraint `prefer-n2`.
+# formerly site: ip runs on n1: its score there is the highest, because of its `resource-stickiness`, despite the constraint `prefer-n2`.
 # formerly site: ip runs on n1: its score there is the highest, 300 compared with 200 on n2, because of the `resource-stickiness` of fs and app (+200 on n1) and its `resource-stickiness` (+100 on n1), despite the constraint `prefer-n2` (+200 on n2).
 cluster:
   nodes: [n1, n2]
@@ -54,7 +55,8 @@ steps:
   - when: [loses-power: n1]
 ---
 scenario: last-member-moves-the-group
-# why site: ip runs on n2: app, which must be on the same node, cannot run on n1: its monitor on n1 failed (not running; migration-threshold=1).
+# why site: site runs on n2: app, which must be on the same node, cannot run on n1: its monitor on n1 failed (not running; migration-threshold=1).
+# formerly site: ip runs on n2: app, which must be on the same node, cannot run on n1: its monitor on n1 failed (not running; migration-threshold=1).
 cluster:
   nodes: [n1, n2]
   resources:
@@ -711,5 +713,15 @@ cluster:
     - {id: apart, colocate: web, with: db, score: -INFINITY}
     - {id: home, locate: web, on: n1, score: 200}
     - {id: near, locate: db, on: n1, score: 50}
+steps:
+  - when: []
+---
+scenario: cloned-group-is-named
+# why stack-clone: stack-clone's member app does not run: it is disabled (target-role=Stopped).
+cluster:
+  options: {fencing-enabled: false}
+  nodes: [n1, n2]
+  resources:
+    - {clone: stack-clone, of: {group: stack, members: [{primitive: fs, agent: "ocf:pacemaker:Dummy"}, {primitive: app, agent: "ocf:pacemaker:Dummy", options: {target-role: Stopped}}]}}
 steps:
   - when: []

@@ -147,8 +147,13 @@ final class ResourceExplainer {
   /** Returns the first sentence. If it is about a member of the subject, it names the group. */
   Answer answerNamingGroup() {
     Answer answer = answer();
+    // The subject may also be a cloned group, or its clone.
     boolean isGroup =
-        context.resource(name).filter(each -> each.kind() == ResourceKind.GROUP).isPresent();
+        !name.equals(main.id())
+            && !name.equals(main.baseName())
+            && context.withAncestors(main.id()).stream()
+                .flatMap(id -> context.resource(id).stream())
+                .anyMatch(each -> each.kind() == ResourceKind.GROUP);
     if (!isGroup || answer.subject().equals(name)) {
       return answer;
     }

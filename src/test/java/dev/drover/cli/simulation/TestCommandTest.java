@@ -98,7 +98,8 @@ class TestCommandTest {
 
     assertThat(run("test", feature.toString()))
         .contains(
-            "webs serves on 2 nodes, but a switchover needs exactly one", "1 scenario passed");
+            "webs serves on 2 nodes, but a switchover needs exactly one",
+            "1 of 2 scenarios failed");
   }
 
   @Test
