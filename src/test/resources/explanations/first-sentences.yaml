@@ -717,7 +717,7 @@ steps:
   - when: []
 ---
 scenario: cloned-group-is-named
-# why stack-clone: stack-clone's member app does not run: it is disabled (target-role=Stopped).
+# why stack-clone: app, a member of stack-clone, does not run: it is disabled (target-role=Stopped).
 cluster:
   options: {fencing-enabled: false}
   nodes: [n1, n2]

@@ -165,7 +165,7 @@ final class ResourceExplainer {
                         each.managed()
                             && !each.failed()
                             && each.activeOn().equals(main.activeOn()));
-    String subject = runsTogether ? name : name + "'s member " + answer.subject();
+    String subject = runsTogether ? name : answer.subject() + ", a member of " + name + ",";
     return new Answer(
         subject, answer.state(), answer.names(), answer.reason(), answer.needsChange());
   }

@@ -273,7 +273,7 @@ class DecisionExplanationTest {
     assertEquals(List.of("page"), story.stoppedResources(), "ip has an instance on n2");
     String sentence = "page does not run: the cluster does not manage it (is-managed=false).";
     story.assertWhy("page:1", sentence);
-    story.assertWhy("sites", sentence);
+    story.assertWhy("sites", sentence.replace("page", "page, a member of sites,"));
   }
 
   @Test

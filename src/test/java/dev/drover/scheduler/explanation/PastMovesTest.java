@@ -227,7 +227,7 @@ class PastMovesTest {
                 after(pairWithInfluence(), report.formatted("backup"), "loses-power: pcmk1"),
                 "Peer"))
         .isEqualTo(
-            "Peer's member VIP1 does not run: pcmk1 was fenced at TIME, and the rule \"A resource stays on its node during its backup\" holds the anti-colocated Ctz on pcmk2.");
+            "VIP1, a member of Peer, does not run: pcmk1 was fenced at TIME, and the rule \"A resource stays on its node during its backup\" holds the anti-colocated Ctz on pcmk2.");
     assertThat(why(after(pairWithInfluence(), report.formatted("rejects")), "Peer"))
         .isEqualTo(
             "Peer runs on pcmk2: its score there is the highest, because of the rule \"A resource leaves a node that rejects it\" for Ctz and the colocation `Ctz-with-Peer` with Ctz.");
