@@ -7,6 +7,7 @@ import dev.drover.model.fact.Finding;
 import dev.drover.model.plan.JudgedExaminations;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.status.FailCount;
 import dev.drover.simulator.StepReport.ExpectationResult;
 import dev.drover.simulator.StepReport.PartitionView;
@@ -227,7 +228,8 @@ public final class ExpectationChecker {
             .map(member -> SimulatedMachines.rolesByMachine(step.servicesAfter(), member))
             .allMatch(rolesByMachine::equals);
     return SimulatedMachines.describe(
-        areTogether ? resource : service + ", a member of " + resource + ",", rolesByMachine);
+        areTogether ? resource : SubjectExplanation.describeMember(service, resource),
+        rolesByMachine);
   }
 
   private Optional<String> findActiveTwice(

@@ -292,7 +292,8 @@ public final class ScenarioSimulator {
             .map(
                 wait ->
                     decision.withExplanation(
-                        new WaitingPairExplanation(decision.explanation(), wait)))
+                        new WaitingPairExplanation(
+                            decision.explanation(), decision.assessment(), wait)))
             .orElse(decision);
     return new PartitionView(partition.members(), partition.state(), explained);
   }

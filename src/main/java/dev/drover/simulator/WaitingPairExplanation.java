@@ -4,6 +4,7 @@ import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Action;
+import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.plan.StoppedResource;
@@ -19,10 +20,13 @@ import java.util.stream.Stream;
  */
 public final class WaitingPairExplanation implements DecisionExplanation {
   private final DecisionExplanation byRules;
+  private final ClusterAssessment assessment;
   private final ClusterProblem obstacle;
 
-  WaitingPairExplanation(DecisionExplanation byRules, ClusterProblem obstacle) {
+  WaitingPairExplanation(
+      DecisionExplanation byRules, ClusterAssessment assessment, ClusterProblem obstacle) {
     this.byRules = byRules;
+    this.assessment = assessment;
     this.obstacle = obstacle;
   }
 
@@ -43,7 +47,11 @@ public final class WaitingPairExplanation implements DecisionExplanation {
 
   @Override
   public Stream<String> sentencesAbout(String name) {
-    return Stream.concat(findWait(name).stream(), byRules.sentencesAbout(name));
+    return Stream.of(
+            findAnswer(name).stream(),
+            findWait(name).map(StoppedResource::sentence).stream(),
+            byRules.sentencesAbout(name))
+        .flatMap(sentences -> sentences);
   }
 
   @Override
@@ -63,7 +71,7 @@ public final class WaitingPairExplanation implements DecisionExplanation {
 
   @Override
   public DecisionExplanation withFencingErrors(Map<String, String> errors) {
-    return new WaitingPairExplanation(byRules.withFencingErrors(errors), obstacle);
+    return new WaitingPairExplanation(byRules.withFencingErrors(errors), assessment, obstacle);
   }
 
   @Override
@@ -95,19 +103,25 @@ public final class WaitingPairExplanation implements DecisionExplanation {
   }
 
   private SubjectExplanation withWait(SubjectExplanation explanation) {
-    return findWait(explanation.subject())
+    return findAnswer(explanation.subject())
         .map(answer -> explanation.withOnlySentence(answer, obstacle.remedy()))
         .orElse(explanation);
   }
 
-  /** Returns the sentence for a resource that only the wait keeps from starting or promoting. */
-  private Optional<String> findWait(String name) {
+  private Optional<String> findAnswer(String name) {
+    return findWait(name)
+        .map(part -> assessment.namesGroup(name) ? part.asMemberOf(name) : part)
+        .map(StoppedResource::sentence);
+  }
+
+  /** Returns the part of a resource that only the wait keeps from starting or promoting. */
+  private Optional<StoppedResource> findWait(String name) {
     Stream<StoppedResource> unpromoted =
         byRules.stoppedResources().stream()
             .filter(stopped -> stopped.lacksPromotion() && stopped.name().equals(name));
     return Stream.concat(unpromoted, byRules.stoppedPartsOf(name).stream())
         .filter(StoppedResource::isStarting)
         .findFirst()
-        .map(stopped -> withWait(stopped).sentence());
+        .map(this::withWait);
   }
 }

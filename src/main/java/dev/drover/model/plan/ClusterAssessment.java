@@ -1,5 +1,6 @@
 package dev.drover.model.plan;
 
+import dev.drover.model.ResourceKind;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.RemedyKind;
 import java.util.List;
@@ -85,6 +86,13 @@ public record ClusterAssessment(
   /** Returns all primitives that a name in a constraint or command refers to. */
   public List<ResourceAssessment> primitivesNamed(String name) {
     return resourcesNamed(name).flatMap(ResourceAssessment::primitives).distinct().toList();
+  }
+
+  /** Returns whether a name is that of a group, or of a group's clone. */
+  public boolean namesGroup(String name) {
+    return resourcesNamed(name)
+        .flatMap(ResourceAssessment::selfAndDescendants)
+        .anyMatch(each -> each.kind() == ResourceKind.GROUP);
   }
 
   /** Returns the problems that need attention, one line each. */

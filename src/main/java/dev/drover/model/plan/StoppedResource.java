@@ -25,6 +25,18 @@ public record StoppedResource(
     return "%s %s%s".formatted(names, lacksPromotion ? "are not promoted" : "do not run", ending());
   }
 
+  /** Returns a copy whose sentence also names the group. */
+  public StoppedResource asMemberOf(String group) {
+    return name.equals(group)
+        ? this
+        : new StoppedResource(
+            resource,
+            SubjectExplanation.describeMember(name, group),
+            reason,
+            isStarting,
+            lacksPromotion);
+  }
+
   private String ending() {
     return "%s: %s.".formatted(isStarting ? " yet" : "", reason);
   }

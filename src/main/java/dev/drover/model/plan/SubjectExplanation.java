@@ -128,4 +128,9 @@ public record SubjectExplanation(
    * @param file its file below the rules directory
    */
   public record CitedRule(String file, int line, String text) {}
+
+  /** Returns the subject of a sentence that answers a question about a group with one member. */
+  public static String describeMember(String member, String group) {
+    return member + ", a member of " + group + ",";
+  }
 }

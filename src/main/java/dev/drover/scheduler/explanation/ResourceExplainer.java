@@ -147,14 +147,7 @@ final class ResourceExplainer {
   /** Returns the first sentence. If it is about a member of the subject, it names the group. */
   Answer answerNamingGroup() {
     Answer answer = answer();
-    // The subject may also be a cloned group, or its clone.
-    boolean isGroup =
-        !name.equals(main.id())
-            && !name.equals(main.baseName())
-            && context.withAncestors(main.id()).stream()
-                .flatMap(id -> context.resource(id).stream())
-                .anyMatch(each -> each.kind() == ResourceKind.GROUP);
-    if (!isGroup || answer.subject().equals(name)) {
+    if (!context.decision.assessment().namesGroup(name) || answer.subject().equals(name)) {
       return answer;
     }
     boolean runsTogether =
@@ -165,7 +158,8 @@ final class ResourceExplainer {
                         each.managed()
                             && !each.failed()
                             && each.activeOn().equals(main.activeOn()));
-    String subject = runsTogether ? name : answer.subject() + ", a member of " + name + ",";
+    String subject =
+        runsTogether ? name : SubjectExplanation.describeMember(answer.subject(), name);
     return new Answer(
         subject, answer.state(), answer.names(), answer.reason(), answer.needsChange());
   }

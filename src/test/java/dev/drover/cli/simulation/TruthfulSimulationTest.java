@@ -116,6 +116,21 @@ class TruthfulSimulationTest {
   }
 
   @Test
+  void whyNamesTheGroupForWhichAPairWaits() throws IOException {
+    String scenario =
+        """
+        scenario: test
+        cluster:
+          options: {fencing-enabled: false}
+          nodes: [a, b]
+          witnesses: []
+          resources: [{group: stack, members: [{primitive: web, agent: "systemd:web"}]}]
+        steps: [{when: []}, {when: [{loses-power: a}]}]
+        """;
+    assertThat(output(scenario, "why", "stack")).contains("web, a member of stack, does not run: ");
+  }
+
+  @Test
   void whyNamesTheFailedMemberOfTheGroupThatAServiceNeeds() throws IOException {
     String scenario =
         """
