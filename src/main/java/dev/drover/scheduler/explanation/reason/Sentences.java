@@ -30,7 +30,9 @@ public final class Sentences {
 
   /** Returns the first sentence of an answer, with as much detail as fits. */
   public static String first(Answer answer) {
-    return fit(wording -> wording.sentence(answer), MAX_WORDS) + ".";
+    // The words that name a member's group must not displace a reason.
+    int maxWords = MAX_WORDS + countWords(answer.subject()) - 1;
+    return fit(wording -> wording.sentence(answer), maxWords) + ".";
   }
 
   /** Returns the first sentence in the words of an earlier release. */
