@@ -19,6 +19,7 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
+    <oldest.maven>3.8</oldest.maven>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- fixed, so that the same sources give the same jar -->
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -384,7 +385,7 @@
                   <version>[17,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8,)</version>
+                  <version>[${oldest.maven},)</version>
                 </requireMavenVersion>
                 <dependencyConvergence>
                   <excludedScopes>
@@ -692,6 +693,10 @@
       <!-- `-Ppackaging` adds the three packages, their documents, and the tests of their contents. `packaging/stage` lists
            the installed files. -->
       <id>packaging</id>
+      <properties>
+        <!-- for the plugin that writes the man pages -->
+        <oldest.maven>3.8.5</oldest.maven>
+      </properties>
       <build>
         <plugins>
           <plugin>
