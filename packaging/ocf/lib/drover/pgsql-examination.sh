@@ -116,7 +116,7 @@ validate() {
   if problem=$(first_problem find_{full_disk,other_server,invalid_setting,refused_login,missing_scores,invalid_file}); then
     fail "$ERROR" "$problem"
   elif problem=$(first_problem find_{obstacle_to_repair,lack_of_room}); then
-    notice "$problem"
+    fail "$ERROR" "a promotion may still work, but $problem"
   fi
   return "$SUCCESS"
 }

@@ -132,11 +132,13 @@ leave_recovery() {
 
 # Does not wait for the next poll of pg_ctl.
 start_and_leave_recovery() {
-  local task
+  local task code
   start_standby &
   task=$!
   while kill -0 "$task" 2>/dev/null && ! is_ready; do sleep 0.01; done
-  await_start && leave_recovery && wait "$task"
+  await_start && leave_recovery
+  code=$?
+  wait "$task" && return "$code"
 }
 
 make_writable() {

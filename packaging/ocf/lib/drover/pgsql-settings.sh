@@ -82,6 +82,8 @@ start_standby() {
   read_settings "${REPLICATION_SETTINGS[@]}"
   read_control && as_owner touch "$datadir/standby.signal" || return
   note_standby
+  # A slow start may exit only after `launch` has returned. A recovered primary has just recorded its own limits, and clients wait.
+  { [[ ${action-} = promote ]] && is_stopped_primary; } || read_settings "${!LIMITS[@]}"
   until limits=$(limit_options) && launch "$limits ${1-}"; do
     read_settings "${!LIMITS[@]}"
     read_control && [[ $(limit_options) != "$limits" ]] || return

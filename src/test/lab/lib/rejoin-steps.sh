@@ -95,6 +95,7 @@ step_unfenced-standby() {
 step_unfenceable-standby() {
   local node
   node=$(standby)
+  export LAB_SEPARATED=$primary
   in_node "$primary" mount --bind /bin/false "$FENCE_AGENT" && await_finding "could not fence $node" &&
     link part "$primary" "$node" && try "$primary was not fenced" within 90 was_fenced "$primary" && link join &&
     expect_wait_for_primary "$node"

@@ -79,6 +79,23 @@ case_promotes-a-standby-that-a-raised-limit-has-paused() {
   require "node2 has lost a commit" has_rows node2 'a b'
 }
 
+case_starts-a-standby-with-the-limits-of-its-primary-at-once() {
+  start_monitored_pair
+  set_option node2 max_connections=20
+  restart node2
+  settle node1 node2
+  refute "a start has failed" grep -q 'insufficient parameter settings' "$ROOT/node2/server.log"
+}
+
+case_failed-promotion-leaves-no-start-behind() {
+  start_monitored_pair
+  lose_power node1
+  returns 0 node1 demote
+  replace_program pg_ctl "[[ \$1 = start ]] && \$real \"\$@\" && sleep 5 && touch $ROOT/node1/started"
+  promotion_returns 1 node1
+  require "the start outlasts the promotion" test -e "$ROOT/node1/started"
+}
+
 case_consumer-cannot-block-a-demotion() {
   local consumer
   set_options wal_level=logical

@@ -36,7 +36,7 @@ case_copies-into-mount-points() {
   move_to_disk "$(data node1)"
   move_to_disk "$(data node1)/pg_wal"
   mkdir -m 700 "$(data node1)/lost+found"
-  examination_says 0 node1 '^drover-notice:a rejoin would fail.*cannot read .*lost+found'
+  examination_says 1 node1 'may still work, but a rejoin would fail.*cannot read .*lost+found'
   chown postgres "$(data node1)/lost+found"
   fail_over
   expect_rejoin_by_copy
@@ -75,17 +75,17 @@ case_reports-what-would-prevent-a-rejoin() {
   expect_no_problem node1
   expect_no_problem node2
   owner mkdir "$(data node1)/unknown"
-  examination_says 0 node1 '^drover-notice:a rejoin would fail.*unknown is an unknown directory'
+  examination_says 1 node1 'may still work, but a rejoin would fail.*unknown is an unknown directory'
   sql node1 'REVOKE pg_monitor FROM replicator'
-  examination_says 0 node2 '^drover-notice:a rejoin would fail.*lacks privileges'
+  examination_says 1 node2 'may still work, but a rejoin would fail.*lacks privileges'
   sql node1 'ALTER USER replicator NOLOGIN'
-  examination_says 0 node2 '^drover-notice:a rejoin would fail.*the primary rejects'
+  examination_says 1 node2 'may still work, but a rejoin would fail.*the primary rejects'
 }
 
 case_reports-too-little-room-for-a-copy() {
   start_monitored_pair
   move_to_disk "$(data node2).rejoin"
-  examination_says 0 node2 '^drover-notice:a rejoin would fail.*a fresh copy needs .* MB in .*rejoin'
+  examination_says 1 node2 'may still work, but a rejoin would fail.*a fresh copy needs .* MB in .*rejoin'
 }
 
 case_names-a-full-disk() {
