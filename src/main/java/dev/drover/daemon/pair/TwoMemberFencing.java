@@ -14,12 +14,10 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.fencing.FencingResult.Certainty;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.fact.ExaminationKind;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
-import dev.drover.model.status.ExaminationFault;
 import dev.drover.protocol.FencingAssignment;
 import dev.drover.protocol.LeaderToken;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
@@ -208,7 +206,7 @@ final class TwoMemberFencing {
         decision.executionPolicy().watchdogTimeout().isZero()
             ? ""
             : "; " + WatchdogFencingTimeout.quorumProblem(2);
-    notePeerThatCannotFence(wait);
+    notePeerThatCannotFence(wait, decision);
     isAttemptRunning = true;
     fencingStarter.fence(
         new FencingAssignment(
@@ -237,19 +235,22 @@ final class TwoMemberFencing {
   }
 
   /**
-   * The wait lets a working peer fence first. If its device is known to be broken, outlasting the
-   * wait does not show that the peer has stopped working. A peer that is seen off ends it earlier.
+   * The wait lets a working peer fence first. If it is known to be unable to, outlasting the wait
+   * does not show that the peer has stopped working. A peer that is seen off ends it earlier.
    */
-  private void notePeerThatCannotFence(Duration wait) {
-    boolean isDeviceBroken =
-        knownState.get().status().findNode(peer).stream()
-            .flatMap(node -> ExaminationFault.of(node).stream())
-            .map(ExaminationFault::subject)
-            .anyMatch(
-                subject ->
-                    subject.kind() == ExaminationKind.FENCING
-                        && subject.name().equals(context.node()));
-    if (isDeviceBroken && !wait.isZero()) {
+  private void notePeerThatCannotFence(Duration wait, Decision decision) {
+    ClusterState known = knownState.get();
+    Instant now = context.clock().instant();
+    boolean cannotFence =
+        known
+            .status()
+            .findNode(peer)
+            .filter(
+                node ->
+                    KnownFencingFaults.prevent(
+                        node, context.node(), known, decision.executionPolicy(), now))
+            .isPresent();
+    if (cannotFence && !wait.isZero()) {
       context
           .loop()
           .schedule(

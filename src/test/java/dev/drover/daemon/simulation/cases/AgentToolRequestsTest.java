@@ -1,6 +1,7 @@
 package dev.drover.daemon.simulation.cases;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.daemon.simulation.DaemonProcess;
@@ -29,6 +30,21 @@ class AgentToolRequestsTest {
 
   private static final Map<String, String> GET =
       Map.of("do", "get", "scope", "transient", "name", "pingd");
+
+  private static final String PAIR =
+      """
+      cluster: ring
+      options: {priority-fencing-delay: 15s}
+      nodes: [n1, n2]
+      constraints:
+        - {locate: web, on: n1, score: 50}
+        - {locate: power, on: n1, score: 50}
+      resources:
+        - {primitive: web, agent: "ocf:test:web", options: {priority: 10}, operations: {monitor: 10s}}
+        - primitive: power
+          agent: stonith:fence_simulated
+          parameters: {pcmk_host_list: n1 n2}
+      """;
 
   private static Map<String, String> set(String value) {
     return Map.of("do", "set", "scope", "transient", "name", "pingd", "value", value);
@@ -66,6 +82,42 @@ class AgentToolRequestsTest {
 
   private static boolean knowsOfFailedFencing(ScriptedCluster cluster, String node) {
     return !succeed(cluster, node, Map.of("do", "last-failed-fencing")).equals("0");
+  }
+
+  /** Lets {@code n1} lose its path to the power switch, and some time later a split. */
+  private static boolean isFaultKnownAfter(Duration time, String file, Setup.Feature... features) {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 0, features))) {
+      cluster.simulation.monitorsReadiness = true;
+      cluster.start(file);
+      cluster.runFor(Duration.ofSeconds(25));
+      cluster.begin(Step.Kind.LOSE_POWER_SWITCH, "n1");
+      cluster.runFor(time);
+      cluster.begin(Step.Kind.PARTITION, "n1");
+      cluster.awaitRunning("web", "n2");
+      return knowsOfFailedFencing(cluster, "n2");
+    }
+  }
+
+  @Test
+  void monitorAndReachShowAFaultBeforeTheDeviceIsExamined() {
+    Duration time = Duration.ofSeconds(150);
+    assertFalse(isFaultKnownAfter(time, PAIR));
+    assertTrue(isFaultKnownAfter(time, PAIR + "    operations: {monitor: 10s}\n"));
+    assertTrue(isFaultKnownAfter(time, PAIR, Setup.Feature.NETWORK_CHECK));
+  }
+
+  @Test
+  void brokenDeviceDoesNotCountIfAnotherLevelMayWork() {
+    String file =
+        PAIR
+            + """
+                operations: {monitor: 10s}
+              - {primitive: outlet, agent: "stonith:fence_simulated", parameters: {pcmk_host_list: n2}}
+            fencing:
+              - {node: n2, level: 1, devices: [power]}
+              - {node: n2, level: 2, devices: [outlet]}
+            """;
+    assertFalse(isFaultKnownAfter(Duration.ofSeconds(150), file));
   }
 
   @Test
