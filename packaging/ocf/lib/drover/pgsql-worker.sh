@@ -147,6 +147,8 @@ rejoin() {
     ! is_detached || question=compare
     output=$(as_owner "$library/pgsql-repair" "$question" "$primary")
     code=$?
+    # A standby also stops streaming while it is promoted by hand. The next monitor must find that, so that it is reported.
+    if ! is_held && is_in_production; then return 0; fi
     if ((code != DIVERGED && code != LACKS_WAL)); then
       accept "$code" "$output"
       ! is_detached || restart_standby 'it has no WAL that the primary lacks, and may stream'

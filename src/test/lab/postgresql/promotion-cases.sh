@@ -27,6 +27,15 @@ case_repairs-a-stray-primary-and-reports-its-commits() {
   restart_pair
 }
 
+# A monitor during the promotion finds a standby without a stream, and starts the worker.
+case_worker-leaves-a-stray-primary-to-the-monitor() {
+  promote_by_hand
+  sql node2 CHECKPOINT
+  returns 0 node2 work
+  returns 1 node2 monitor OCF_RESKEY_CRM_meta_{interval=1000,role=Unpromoted}
+  require "the monitor does not name the promotion" has_logged node2 'has not promoted it'
+}
+
 case_unnoticed-stray-timeline-loses-after-a-power-loss() {
   local node
   promote_by_hand
