@@ -4,7 +4,6 @@ import dev.drover.controller.TransitionPlanner;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
-import dev.drover.model.status.NodeState;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -22,14 +21,10 @@ public final class DecisionCache implements TransitionPlanner {
   private static final int MIN_DECISIONS = 20;
 
   private record Question(ClusterState state, Instant now) {
-    /** Leaves out the configuration and the histories, which are large and rarely differ alone. */
+    /** Leaves out the configuration, which is large and rarely differs. */
     @Override
     public int hashCode() {
-      int hash = now.hashCode();
-      for (NodeState node : state.status().nodes()) {
-        hash = 31 * hash + node.flags().hashCode() + node.attributes().hashCode();
-      }
-      return hash;
+      return 31 * state.status().hashCode() + now.hashCode();
     }
 
     @Override
