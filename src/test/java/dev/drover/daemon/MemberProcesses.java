@@ -1,9 +1,9 @@
 package dev.drover.daemon;
 
 import dev.drover.cli.Drover;
-import dev.drover.cli.demo.FreePorts;
 import dev.drover.client.CommandClient;
 import dev.drover.client.CommandClient.CommandSession;
+import dev.drover.transport.TestPorts;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 
 /** Runs cluster members as separate processes, which can be killed with {@code kill -9}. */
 final class MemberProcesses implements AutoCloseable {
@@ -38,7 +37,7 @@ final class MemberProcesses implements AutoCloseable {
   /** Creates the files of all members, but starts none. */
   MemberProcesses(Path folder, List<String> names) throws Exception {
     this.folder = folder;
-    int port = FreePorts.findConsecutive(2 * names.size(), new Random());
+    int port = TestPorts.reserve(2 * names.size());
     for (String name : names) {
       members.add(
           new SiteConfiguration.Member(

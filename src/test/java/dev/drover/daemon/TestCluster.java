@@ -1,11 +1,11 @@
 package dev.drover.daemon;
 
-import dev.drover.cli.demo.FreePorts;
 import dev.drover.client.CommandClient;
 import dev.drover.client.CommandClient.CommandSession;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.protocol.ClusterMessage;
+import dev.drover.transport.TestPorts;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
@@ -26,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -85,7 +84,7 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
     super(folder);
     this.clusterName = clusterName;
     workerNames = Stream.of(names).filter(name -> name.startsWith("agent")).toList();
-    int port = FreePorts.findConsecutive(2 * names.length, new Random());
+    int port = TestPorts.reserve(2 * names.length);
     for (String name : names) {
       if (workerNames.contains(name)) {
         continue;
@@ -183,7 +182,7 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
     List<String> names =
         Stream.concat(members.stream().map(SiteConfiguration.Member::name), workerNames.stream())
             .toList();
-    int port = FreePorts.findConsecutive(names.size(), new Random());
+    int port = TestPorts.reserve(names.size());
     for (String name : names) {
       metricsAddresses.put(name, new Address("127.0.0.1", port++));
     }

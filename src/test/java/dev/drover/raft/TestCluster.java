@@ -1,8 +1,8 @@
 package dev.drover.raft;
 
-import dev.drover.cli.demo.FreePorts;
 import dev.drover.raft.engine.RaftEngine;
 import dev.drover.raft.ratis.RatisEngine;
+import dev.drover.transport.TestPorts;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -20,7 +20,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 
@@ -56,7 +55,7 @@ public class TestCluster implements AutoCloseable {
   TestCluster(Path root, long entriesPerSnapshot, ChangeSignal changeSignal)
       throws IOException, GeneralSecurityException {
     this.changeSignal = changeSignal;
-    this.nextPort = FreePorts.findConsecutive(MAX_NODES, new Random());
+    this.nextPort = TestPorts.reserve(MAX_NODES);
     this.root = root;
     this.entriesPerSnapshot = entriesPerSnapshot;
     this.authority = issuer.createAuthority(CLUSTER_NAME, Duration.ofDays(2));

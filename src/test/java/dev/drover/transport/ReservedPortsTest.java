@@ -3,7 +3,6 @@ package dev.drover.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.cli.demo.FreePorts;
 import dev.drover.transport.peer.Address;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -12,13 +11,12 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Objects;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class ReservedPortsTest {
   @Test
   void portStaysOpenWhenItIsTakenOver() throws IOException {
-    Address address = new Address("127.0.0.1", FreePorts.findConsecutive(1, new Random()));
+    Address address = new Address("127.0.0.1", TestPorts.reserve(1));
     InetSocketAddress socketAddress = new InetSocketAddress(address.host(), address.port());
     ServerSocketChannel taken;
     try (ReservedPorts ports = new ReservedPorts(List.of(address));

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /** Finds free consecutive ports on the loopback address. */
 public final class FreePorts {
@@ -25,9 +27,15 @@ public final class FreePorts {
    * @throws IOException if no such ports were found
    */
   public static int findConsecutive(int count, RandomGenerator random) throws IOException {
+    return findConsecutive(count, random, port -> false);
+  }
+
+  /** Does the same without trying the ports that are reserved for a later use. */
+  public static int findConsecutive(int count, RandomGenerator random, IntPredicate isReserved)
+      throws IOException {
     for (int i = 0; i < MAX_ATTEMPTS; i++) {
       int first = random.nextInt(LOWEST_PORT, HIGHEST_PORT - count);
-      if (areFree(first, count)) {
+      if (IntStream.range(first, first + count).noneMatch(isReserved) && areFree(first, count)) {
         return first;
       }
     }

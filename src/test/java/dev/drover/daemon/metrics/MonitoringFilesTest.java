@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.drover.cli.demo.FreePorts;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.levels.TestLevel;
+import dev.drover.transport.TestPorts;
 import dev.drover.transport.http.HttpServer;
 import dev.drover.transport.http.HttpServer.Response;
 import dev.drover.waiting.Waiting;
@@ -25,7 +25,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -113,7 +112,7 @@ class MonitoringFilesTest {
   @Test
   void prometheusReadsMetricsAndRaisesAlerts(@TempDir Path folder) throws Exception {
     Path program = installedProgram("prometheus");
-    int port = FreePorts.findConsecutive(1, new Random());
+    int port = TestPorts.reserve(1);
     try (HttpServer server =
         new HttpServer(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
