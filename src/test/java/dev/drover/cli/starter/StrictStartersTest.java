@@ -27,10 +27,6 @@ class StrictStartersTest {
       " --fence ash=fence_apc,ip=192.0.2.211,username=apc,plug=1 --fence elm=fence_apc,ip=192.0.2.211,username=apc,plug=2";
   private static final List<String> SHARED_POWER = List.of("fencing-shares-power");
 
-  /** Only the exhaustive build explores the starters that have one of these arguments. */
-  private static final List<String> SLOW_TO_EXPLORE =
-      List.of("cometbft", "ethereum", "--node oak", "--fence");
-
   @TempDir Path folder;
 
   static Stream<String> kinds() {
@@ -95,11 +91,9 @@ class StrictStartersTest {
     CommandResult.run("cluster verify --strict", file).expect(0);
     assertThat(CommandResult.run("test --strict", folder).expect(0))
         .containsPattern("[34] scenarios passed");
-    if (Sweeps.IS_EXHAUSTIVE || SLOW_TO_EXPLORE.stream().noneMatch(arguments::contains)) {
-      CommandResult.run(
-              "explore --strict --threads 1", file, "--output-dir", folder.resolve("violations"))
-          .expect(0);
-    }
+    CommandResult.run(
+            "explore --strict --threads 1", file, "--output-dir", folder.resolve("violations"))
+        .expect(0);
   }
 
   private static List<String> findAll(String pattern, String text) {
