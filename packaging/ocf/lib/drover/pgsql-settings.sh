@@ -45,7 +45,7 @@ limit_options() {
   done
 }
 
-REPLICATION_SETTINGS=(wal_level max_wal_senders primary_conninfo)
+START_SETTINGS=(wal_level max_wal_senders primary_conninfo unix_socket_directories)
 
 # The primary recognizes a standby by its name. A connection without this node's name is left over from a copy.
 replication_options() {
@@ -69,9 +69,23 @@ remove_leftovers() {
   [[ ! -e $datadir/recovery.conf ]] || as_owner mv "$datadir"/recovery.conf{,.unused}
 }
 
+# PostgreSQL does not start while the id in a socket's lock is in use. After a reboot, another process may have that id, and a
+# killed server keeps it until it is reaped.
+remove_stale_socket_locks() {
+  local directories directory lock owner
+  ! find_postmaster || return 0
+  IFS=, read -ra directories <<<"${configured[unix_socket_directories]-$pghost}"
+  for directory in "${directories[@]}"; do
+    read -r directory <<<"${directory//\"/}"
+    lock=$directory/.s.PGSQL.$pgport.lock
+    if { read -r _ && read -r owner; } 2>/dev/null <"$lock" && [[ $owner -ef $datadir ]]; then as_owner rm -f "$lock"; fi
+  done
+}
+
 # launch OPTIONS: returns when the server is ready, has exited, or has replayed for a while.
 launch() {
   remove_leftovers
+  remove_stale_socket_locks
   PGSQL_REJOIN_WORKER='' as_owner "$bindir/pg_ctl" start -s -D "$pgdata" -t $((stall_timeout < 10 ? stall_timeout : 10)) \
     -o "$start_opts $(fixed_options) $(replication_options) $1" >&2 || find_postmaster
 }
@@ -79,7 +93,7 @@ launch() {
 # start_standby [OPTIONS]: a server exits if its control file or the WAL has higher limits. It is then started with those.
 start_standby() {
   local limits
-  read_settings "${REPLICATION_SETTINGS[@]}"
+  read_settings "${START_SETTINGS[@]}"
   read_control && as_owner touch "$datadir/standby.signal" || return
   note_standby
   # A slow start may exit only after `launch` has returned. A recovered primary has just recorded its own limits, and clients wait.
@@ -91,7 +105,7 @@ start_standby() {
 }
 
 start_primary() {
-  read_settings "${REPLICATION_SETTINGS[@]}"
+  read_settings "${START_SETTINGS[@]}"
   rm -f "$datadir/standby.signal"
   launch ''
 }

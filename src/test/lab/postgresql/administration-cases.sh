@@ -169,6 +169,24 @@ case_silent-server-fails-only-after-the-limit() {
   promotion_returns 0 node1
 }
 
+# PostgreSQL takes any process of its user for the owner of a lock, including a killed server that nobody has reaped yet.
+case_starts-although-another-process-has-the-id-in-the-locks() {
+  local lock other
+  owner mkdir "$ROOT/node1/more sockets"
+  set_option node1 "unix_socket_directories = '$ROOT/node1, \"$ROOT/node1/more sockets\"'"
+  start_monitored_pair
+  cp "$ROOT/node1/.s.PGSQL.5432.lock" "$ROOT/lock"
+  returns 0 node1 demote
+  returns 0 node1 stop
+  other=$(owner sh -c 'sleep 120 >/dev/null 2>&1 & echo $!')
+  for lock in "$ROOT"/node1/{,'more sockets/'}.s.PGSQL.5432.lock "$(data node1)/postmaster.pid"; do
+    sed "1s/.*/$other/" "$ROOT/lock" | owner tee "$lock" >/dev/null
+  done
+  returns 0 node1 start
+  promotion_returns 0 node1
+  require "the other process was ended" kill "$other"
+}
+
 case_survives-routine-maintenance() {
   local before statement
   start_monitored_pair
