@@ -53,7 +53,9 @@ public final class WarmUp implements AutoCloseable {
    */
   private static final int PAUSE_FACTOR = 3;
 
-  private static final Duration QUIET_TIME = Duration.ofSeconds(2);
+  /** A failure often follows a start or another failure, and Java still compiles after those. */
+  private static final Duration QUIET_TIME = Duration.ofSeconds(5);
+
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
   private enum Outcome {
