@@ -179,6 +179,15 @@ public final class EffectFinder {
     return new Effect(service.id(), Kind.KEEPS_FAILING, nodes, Duration.ZERO, reason, null);
   }
 
+  /** Whether the first step cuts all these nodes off from their clients. */
+  private boolean losesNetworkOn(List<String> nodes) {
+    return steps.get(0).step().events().stream()
+        .anyMatch(
+            event ->
+                event instanceof ScenarioEvent.NetworkSplits split
+                    && split.withoutReach().containsAll(nodes));
+  }
+
   /** Whether a check of the service fails on all these nodes from the first step on. */
   private boolean failsCheckOn(List<String> nodes) {
     if (nodes.stream()
@@ -300,6 +309,10 @@ public final class EffectFinder {
     }
     if (lost == null || restored == null) {
       return Optional.empty();
+    }
+    if (losesNetworkOn(formerNodes)) {
+      return Optional.of(
+          Duration.between(steps.get(0).startTime(), restored).plus(end.detectionDelay()));
     }
     if (!end.detectionDelay().isZero() && lost.equals(steps.get(0).startTime())) {
       return Optional.of(Duration.between(lost, restored).plus(end.detectionDelay()));

@@ -41,6 +41,7 @@ record EndState(
             .filter(check -> isSlow && SlowProgress.isBehind(check))
             .toList(),
         faults.kinds().contains(Fault.Kind.POWER_LOSS)
+                || faults.kinds().contains(Fault.Kind.NETWORK_LOSS)
             ? DetectionDelay.of(last.configuration(), last.endTime())
             : Duration.ZERO);
   }

@@ -104,6 +104,16 @@ class HiddenFaultsTest {
   }
 
   @Test
+  void serviceIsDownWhileItsMemberHasNoNetwork() throws InputException {
+    String cluster =
+        PAIR.replace("migration-threshold: 1", "priority: 10")
+            + "options: {priority-fencing-delay: 15s, node-timeout: 1min}";
+    assertThat(rows(cluster, Fault.Kind.NETWORK_LOSS))
+        .containsExactly(
+            "a loses its network: moves to b, 78 s", "b loses its network: unaffected");
+  }
+
+  @Test
   void memberWithoutANetworkNeverWins() throws InputException {
     assertThat(explore(PAIR, Fault.Kind.NETWORK_LOSS).table().rows())
         .extracting(FaultTable.Row::fenced)
