@@ -52,7 +52,8 @@ final class UnitStopOperation extends UnitJobOperation {
   /** How the clients have ended, before any repetition. */
   private ClientEnd clientEnd = ClientEnd.UNEXPLAINED;
 
-  private boolean hasSeenContainer;
+  /** The container that was active in the engine's latest answer; null if there was none. */
+  private @Nullable Leftover activeContainer;
 
   /**
    * Whether the service has exited, before or during the stop, because it detected another signer.
@@ -244,7 +245,7 @@ final class UnitStopOperation extends UnitJobOperation {
     Optional<Leftover> active = answer.leftovers().stream().filter(Leftover::isActive).findFirst();
     active.ifPresent(
         leftover -> waitFor(service.status().describe() + ", but " + leftover.describe()));
-    hasSeenContainer = active.isPresent();
+    activeContainer = active.orElse(null);
     // A stopped container only keeps its name from the next start, so its removal may fail.
     boolean hasTimeToRemove = remainingTime().compareTo(call.timeout().dividedBy(4)) > 0;
     if (active.isPresent() || (!answer.leftovers().isEmpty() && hasTimeToRemove)) {
@@ -266,7 +267,7 @@ final class UnitStopOperation extends UnitJobOperation {
     boolean dependsOnStopCommands =
         service.hasStopCommandThatCanFail()
             && !UnitContainers.clientsOf(service).stream().allMatch(ContainerClient::canAskEngine);
-    if (!hasSeenContainer && !needsAnswer) {
+    if (activeContainer == null && !needsAnswer) {
       checkProcesses(connection, service, false);
     } else if (dependsOnStopCommands && isRepeated) {
       mustRepetitionSucceed = true;
@@ -275,7 +276,9 @@ final class UnitStopOperation extends UnitJobOperation {
       // systemd may have forgotten their result.
       repeatStop(service);
     } else {
-      waitFor(containers.describeSilence(cause));
+      String lastAnswer =
+          activeContainer == null ? "" : "; by its last answer, " + activeContainer.describe();
+      waitFor(containers.describeSilence(cause) + lastAnswer);
       checkLater();
     }
   }

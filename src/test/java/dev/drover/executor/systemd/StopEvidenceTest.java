@@ -55,6 +55,7 @@ class StopEvidenceTest {
 
   private volatile long createdAtSeconds = STARTED_AT_SECONDS + 1;
   private volatile boolean doesEngineAnswer = true;
+  private volatile boolean answersOnlyOnce;
   private final List<Object> usersOfQueries = new CopyOnWriteArrayList<>();
 
   @BeforeEach
@@ -317,6 +318,15 @@ class StopEvidenceTest {
     assertThat(run("stop").exitCode()).isZero();
   }
 
+  /** The last queries of a stop have hardly any time, so even a healthy engine may miss them. */
+  @Test
+  void failedStopNamesTheContainerAlthoughLaterQueriesFail() {
+    loseClient("docker run img", "failed failed");
+    answersOnlyOnce = true;
+    assertThat(run("stop", Duration.ofSeconds(8)).reason())
+        .contains("the container `peer` is `running`", "--name", "engine has not confirmed");
+  }
+
   @Test
   void probeOfUnitThatHasNotRunAsksNoEngine() {
     systemd.defineService("simple", false, "docker run --name peer img", "");
@@ -365,6 +375,9 @@ class StopEvidenceTest {
     } else if (command.contains("ps") && container != null) {
       output = "ab12\n";
     } else if (command.contains("inspect")) {
+      if (answersOnlyOnce) {
+        doesEngineAnswer = false;
+      }
       output =
           "ab12|/peer|%s|\"%s\"|localhost/img:latest|web\n"
               .formatted(container, Instant.ofEpochSecond(createdAtSeconds));
