@@ -180,6 +180,8 @@ choose_options() {
       options='-XX:TieredStopAtLevel=1 -XX:+UseParallelGC'
       if names_large_cluster "$@"; then
         options='-XX:+UseParallelGC -XX:+UseTransparentHugePages'
+        # with its default inlining, the optimizing compiler takes about as long as the search itself
+        options="$options -XX:FreqInlineSize=70 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=600"
       fi ;;
     demo)
       # the demo starts its nodes with its own options
