@@ -4,12 +4,14 @@ import statistics
 import subprocess
 import time
 
-from results import MeasurementError, run, table
+from comparison import Comparison, Release
+from results import MeasurementError, Results, run, table
 
 # Scenarios that restart daemons come last, so that the others do not measure a Java that has just started.
 SCENARIOS = ("flap", "kill", "standby", "off", "cut", "split", "cold")
 # All three wait 3 s for a lost node, because Patroni's loop and retries do not fit into less.
 DATABASE_TIMEOUTS = {"drover": "node_timeout=3s", "pacemaker": "token=3000", "patroni": "ttl=3"}
+EARLY_KILLS = 10
 
 
 def lab(results, stack, options, *arguments):
@@ -72,6 +74,19 @@ def outages(scenarios, results, comparison):
     if scenarios == ("cold",):
         return f"{times}\n{problems}"
     return f"{times}\n\n{idle_memory(rounds, scenarios[0], comparison)}\n{problems}"
+
+
+def early_kills(results: Results, comparison: Comparison) -> str:
+    """Kills the service several times right after the daemons' start. Each run counts with the median of its outages."""
+    def measure(release: Release) -> float:
+        release.install()
+        options = [f"from={release.home}", "replay=off"]
+        rows = list(lab(results, "drover", options, "--nodes", 3, "--runs", EARLY_KILLS, "--scenario", "kill"))
+        if len(rows) < EARLY_KILLS or list_problems(rows):
+            raise MeasurementError(f"the service of {release.name} has not returned after each kill{list_problems(rows)}")
+        return statistics.median(row["outage_ms"] for row in rows)
+
+    return comparison.table("outage in ms, three nodes", "kill, right after the start", comparison.take_rounds(results, measure), 0)
 
 
 def idle_memory(rounds, scenario, comparison):

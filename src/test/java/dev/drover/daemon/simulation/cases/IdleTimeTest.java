@@ -143,6 +143,17 @@ class IdleTimeTest {
   }
 
   @Test
+  void rehearsalsWaitUntilTheFirstSecondsAfterAStartHavePassed() {
+    try (ScriptedCluster cluster = start(3)) {
+      cluster.runFor(Duration.ofSeconds(3));
+      assertThat(losses).isEmpty();
+
+      cluster.runFor(SERIES_TIME);
+      assertThat(losses).isNotEmpty();
+    }
+  }
+
+  @Test
   void fencingNeedNotAskItsAgentForMetadataOnAnyMember() {
     try (ScriptedCluster cluster = start(3)) {
       cluster.runFor(SERIES_TIME);
