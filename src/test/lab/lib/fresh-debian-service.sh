@@ -73,4 +73,4 @@ in_node "$active" systemctl start drover
 check "the node joins again" within 60 both_online "$backup"
 read -r active backup <<<"$backup $active"
 check "a reboot moves the services first" moves reboots "$active"
-check "the node joins again after its reboot" within 90 both_online "$backup"
+check "the node joins again after its reboot" within 130 both_online "$backup"

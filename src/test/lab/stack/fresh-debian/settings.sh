@@ -5,5 +5,5 @@
 PAGE_NET=10.0.0
 # the fresh Debian that all machines begin with
 DEBIAN=${LAB_DEBIAN-}
-# while this file exists, each boot begins with a pause of the seconds in it
+# once this file exists, each boot begins with a pause of the seconds in it
 FIRMWARE_SECONDS=${LAB_RUN-}/firmware-seconds
