@@ -647,9 +647,11 @@ public final class ClusterMember
   /**
    * Asks the leader to move the resources of this node elsewhere. Called on any thread.
    *
+   * @param timeLimit the time after which the process ends in any case
    * @return completes once no resource runs here any more
    */
-  CompletableFuture<Void> shutDownGracefully() {
+  CompletableFuture<Void> shutDownGracefully(Duration timeLimit) {
+    context.loop().execute(() -> parts.successorWait.shutdownRequested(timeLimit));
     context.loop().execute(parts.health::announceShutdown);
     context.loop().execute(parts.pair::shutdownRequested);
     context.loop().execute(parts.leaderLossHandler::shutdownRequested);

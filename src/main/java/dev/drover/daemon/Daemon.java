@@ -16,9 +16,10 @@ public interface Daemon extends AutoCloseable {
   /**
    * Asks the leader to move the resources of this node elsewhere.
    *
+   * @param timeLimit the time after which the process ends in any case
    * @return completes once no resource runs here any more
    */
-  CompletableFuture<Void> shutDownGracefully();
+  CompletableFuture<Void> shutDownGracefully(Duration timeLimit);
 
   /** Completes when an operator wants this node to leave the cluster. */
   CompletableFuture<Void> stopRequested();

@@ -180,8 +180,8 @@ public final class MemberDaemon implements Daemon {
   }
 
   @Override
-  public CompletableFuture<Void> shutDownGracefully() {
-    return member.shutDownGracefully();
+  public CompletableFuture<Void> shutDownGracefully(Duration timeLimit) {
+    return member.shutDownGracefully(timeLimit);
   }
 
   @Override

@@ -20,6 +20,7 @@ import dev.drover.daemon.leader.LeadershipManager.ActiveLeaderFactory;
 import dev.drover.daemon.leader.LeadershipTransfer;
 import dev.drover.daemon.leader.MemberAdmission;
 import dev.drover.daemon.leader.NodeListUpdater;
+import dev.drover.daemon.leader.SuccessorWait;
 import dev.drover.daemon.membership.BlockedLogDetector;
 import dev.drover.daemon.membership.DiskMonitor;
 import dev.drover.daemon.membership.FailureDetector;
@@ -81,6 +82,7 @@ final class MemberParts {
   final ElectingMajority electingMajority;
   final LeaderLossHandler leaderLossHandler;
   final LeadershipManager leadershipManager;
+  final SuccessorWait successorWait;
   final LeadershipTransfer leadershipTransfer;
   final LogStatusExchange logStatusExchange;
   final MemberAdmission memberAdmission;
@@ -219,9 +221,11 @@ final class MemberParts {
             failover,
             leaderLossHandler,
             member::isClosed);
+    successorWait =
+        new SuccessorWait(context, membership.reachableNodes(), failureDetector.restarts(), health);
     leadershipTransfer =
         new LeadershipTransfer(
-            context, replicatedState, log, membership.reachableNodes(), leadershipManager);
+            context, replicatedState, log, membership.reachableNodes(), leadershipManager, successorWait);
     logStatusExchange =
         new LogStatusExchange(
             context,

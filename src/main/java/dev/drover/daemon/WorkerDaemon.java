@@ -332,7 +332,7 @@ public final class WorkerDaemon implements Daemon {
   }
 
   @Override
-  public CompletableFuture<Void> shutDownGracefully() {
+  public CompletableFuture<Void> shutDownGracefully(Duration timeLimit) {
     return nodeWorker.requestShutdown().thenCompose(stopped -> lastContactFile.delete());
   }
 

@@ -317,7 +317,7 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
 
   /** Shuts down a node gracefully. */
   void shutDown(String name) throws Exception {
-    CompletableFuture<Void> shutdown = daemons.get(name).shutDownGracefully();
+    CompletableFuture<Void> shutdown = daemons.get(name).shutDownGracefully(timeout);
     shutdown.get(timeout.toSeconds(), TimeUnit.SECONDS);
     powerOff(name);
   }
@@ -333,7 +333,7 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
   void shutDownTogether(String... names) throws Exception {
     Map<String, CompletableFuture<Void>> leaving = new LinkedHashMap<>();
     for (String name : names) {
-      leaving.put(name, daemon(name).shutDownGracefully());
+      leaving.put(name, daemon(name).shutDownGracefully(timeout));
     }
     long end = System.nanoTime() + timeout.toNanos();
     while (!leaving.isEmpty()) {

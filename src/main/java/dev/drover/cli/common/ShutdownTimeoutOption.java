@@ -5,6 +5,7 @@ import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.DaemonStopper;
 import dev.drover.daemon.core.SystemdNotifier;
 import dev.drover.daemon.core.SystemdRestartCheck;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -46,7 +47,7 @@ public final class ShutdownTimeoutOption {
                     daemonLogger.log("systemd restarts this daemon: resources keep running here");
                     await(daemon.prepareRestart(), "restart", "operations", daemonLogger);
                   } else if (runsResources && timeoutSeconds > 0) {
-                    await(daemon.shutDownGracefully(), "shutdown", "resources", daemonLogger);
+                    await(daemon.shutDownGracefully(Duration.ofSeconds(timeoutSeconds)), "shutdown", "resources", daemonLogger);
                   }
                   daemon.close();
                   ended.countDown();

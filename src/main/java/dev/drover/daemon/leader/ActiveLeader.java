@@ -138,6 +138,7 @@ public final class ActiveLeader
   private boolean isStarted;
   private Runnable fencingListener = () -> {};
   private boolean isDeciding;
+  private boolean isPlanningPaused;
 
   ActiveLeader(
       Dependencies dependencies,
@@ -336,7 +337,7 @@ public final class ActiveLeader
     applyQueuedEvents();
     if (isStarted && !isDeciding && !isClosed && reportCollector.isComplete()) {
       isDeciding = true;
-      clusterController.start(dependencies.clock().instant());
+      startPlanningIfAllowed();
     }
   }
 
@@ -384,6 +385,26 @@ public final class ActiveLeader
         && !node.has(NodeFlag.SPLIT_INDEX)
         && !SafeToRunTwice.permitsTakeover(state().configuration())
         && !NodeListUpdater.runsNothing(LostNodeMarker.withMemberLost(state(), name), name);
+  }
+
+  /** Starts no further actions, because another member is about to lead. */
+  void pausePlanning() {
+    isPlanningPaused = true;
+    clusterController.pausePlanning();
+  }
+
+  /** Ends a pause. A new leader still waits for the reports of the nodes. */
+  void resumePlanning() {
+    if (isPlanningPaused) {
+      isPlanningPaused = false;
+      startPlanningIfAllowed();
+    }
+  }
+
+  private void startPlanningIfAllowed() {
+    if (isDeciding && !isPlanningPaused) {
+      clusterController.start(dependencies.clock().instant());
+    }
   }
 
   /** Handles a node's report. */

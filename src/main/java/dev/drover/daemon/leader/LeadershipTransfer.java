@@ -20,17 +20,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles requests of nodes to shut down. If the leader itself shuts down or restarts, it transfers
- * leadership to a member that stays. If none stays, the leader's resources are stopped like those
- * of any other node. On the event loop only.
+ * leadership to a member that stays, even to one that returns during the shutdown. If none stays,
+ * the leader's resources are stopped like those of any other node. On the event loop only.
  */
 public final class LeadershipTransfer {
-  private static final Duration COMMIT_POLL_INTERVAL = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private final NodeContext context;
   private final ReplicatedState replicatedState;
   private final OpenLog log;
   private final ReachableNodes reachableNodes;
   private final LeadershipManager leadershipManager;
+  private final SuccessorWait successorWait;
 
   /** The latest term in which this member tried to transfer its leadership. */
   private @Nullable EpochAndTerm transferredTerm;
@@ -40,34 +41,58 @@ public final class LeadershipTransfer {
       ReplicatedState replicatedState,
       OpenLog log,
       ReachableNodes reachableNodes,
-      LeadershipManager leadershipManager) {
+      LeadershipManager leadershipManager,
+      SuccessorWait successorWait) {
     this.context = context;
     this.replicatedState = replicatedState;
     this.log = log;
     this.reachableNodes = reachableNodes;
     this.leadershipManager = leadershipManager;
+    this.successorWait = successorWait;
   }
 
   /** Handles a node's request to shut down, which the node repeats until it has done so. */
   public void shutdownRequested(ActiveLeader leader, String node) {
     boolean isLeaderItself = node.equals(context.node());
+    boolean isMarked = nodesShuttingDown(leader.state()).contains(node);
+    if (isLeaderItself && !isMarked && awaitsSuccessor(leader)) {
+      // Its resources keep running meanwhile.
+      repeatWhileLeading(leader, () -> shutdownRequested(leader, node));
+      return;
+    }
     if (isLeaderItself
         && leadershipManager.activeLeader() == leader
         && !wasTransferredIn(leadershipManager.epochAndTerm())
         && !successors().isEmpty()) {
       // Otherwise this node would confirm its own shutdown before another member leads.
-      leader.clusterController().pausePlanning();
+      leader.pausePlanning();
     } else if (isUnused(leader.clusterController().state(), node)) {
       allowShutdownOfUnusedNode(leader, node);
       return;
     }
     // The next leader must know that it cannot transfer leadership back to this node.
-    if (!nodesShuttingDown(leader.clusterController().state()).contains(node)) {
+    if (!isMarked) {
       markShuttingDown(leader, node);
     }
     if (isLeaderItself) {
       transferOnceCommitted(leader);
     }
+  }
+
+  private boolean awaitsSuccessor(ActiveLeader leader) {
+    return successors().isEmpty() && successorWait.keepWaiting(leader.state());
+  }
+
+  private void repeatWhileLeading(ActiveLeader leader, Runnable step) {
+    context
+        .loop()
+        .schedule(
+            POLL_INTERVAL,
+            () -> {
+              if (leadershipManager.activeLeader() == leader) {
+                step.run();
+              }
+            });
   }
 
   /** Allows a shutdown that the rules never would, because they do not know the node. */
@@ -114,15 +139,24 @@ public final class LeadershipTransfer {
       return;
     }
     if (!nodesShuttingDown(replicatedState.current().state()).contains(context.node())) {
-      context.loop().schedule(COMMIT_POLL_INTERVAL, () -> transferOnceCommitted(leader));
+      repeatWhileLeading(leader, () -> transferOnceCommitted(leader));
+      return;
+    }
+    if (!nodesShuttingDown(leader.state()).contains(context.node())) {
+      return; // The shutdown has just been allowed.
+    }
+    Set<String> successors = successors();
+    if (successors.isEmpty()) {
+      if (awaitsSuccessor(leader)) {
+        leader.pausePlanning();
+      } else {
+        resumeDeciding(leader);
+      }
+      repeatWhileLeading(leader, () -> transferOnceCommitted(leader));
       return;
     }
     transferredTerm = term;
-    Set<String> successors = successors();
-    if (successors.isEmpty()) {
-      resumeDeciding(leader);
-      return;
-    }
+    leader.pausePlanning();
     context.logger().log(context.node() + " transfers leadership before it shuts down");
     var unused =
         replica
@@ -147,7 +181,7 @@ public final class LeadershipTransfer {
     if (leader == null || replica == null || successors.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
-    leader.clusterController().pausePlanning();
+    leader.pausePlanning();
     context.logger().log(context.node() + " transfers leadership before it restarts");
     return replica
         .transferLeadership(successors)
@@ -165,7 +199,7 @@ public final class LeadershipTransfer {
 
   private void resumeDeciding(ActiveLeader leader) {
     if (leadershipManager.activeLeader() == leader) {
-      leader.clusterController().start(context.clock().instant());
+      leader.resumePlanning();
       ClusterState state = leader.clusterController().state();
       if (isUnused(state, context.node()) && nodesShuttingDown(state).contains(context.node())) {
         allowShutdownOfUnusedNode(leader, context.node());

@@ -111,6 +111,11 @@ public final class DaemonRestarts {
     return Optional.ofNullable(unseenStarts.get(node));
   }
 
+  /** Returns whether the latest daemon of a node has said that no other one follows it. */
+  public boolean hasAnnouncedShutdown(String node) {
+    return announcedExits.get(node) == Exit.SHUTDOWN;
+  }
+
   public boolean isRestarting(String node) {
     Restart restart = restarts.get(node);
     return restart != null && clock.instant().isBefore(restart.end());

@@ -86,6 +86,9 @@ public final class SimulatedMachine implements Closeable {
   /** The time after which a worker node without members reboots; null if it does not. */
   public @Nullable Duration rebootAfter;
 
+  /** What the daemon takes for its option {@code --stop-within}. */
+  public Duration stopWithin = Duration.ofMinutes(20);
+
   private final SimulatedCluster cluster;
   private final VirtualTime time;
   private final FileSystem disk;
@@ -424,7 +427,7 @@ public final class SimulatedMachine implements Closeable {
         daemon ->
             site.role() == PeerRole.WITNESS
                 ? CompletableFuture.completedFuture(null)
-                : daemon.shutDownGracefully());
+                : daemon.shutDownGracefully(stopWithin));
   }
 
   /** Does {@code systemctl reboot}, which waits until the daemon has stopped. */
