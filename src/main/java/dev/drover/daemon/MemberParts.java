@@ -225,7 +225,12 @@ final class MemberParts {
         new SuccessorWait(context, membership.reachableNodes(), failureDetector.restarts(), health);
     leadershipTransfer =
         new LeadershipTransfer(
-            context, replicatedState, log, membership.reachableNodes(), leadershipManager, successorWait);
+            context,
+            replicatedState,
+            log,
+            membership.reachableNodes(),
+            leadershipManager,
+            successorWait);
     logStatusExchange =
         new LogStatusExchange(
             context,

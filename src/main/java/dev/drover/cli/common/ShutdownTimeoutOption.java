@@ -47,7 +47,11 @@ public final class ShutdownTimeoutOption {
                     daemonLogger.log("systemd restarts this daemon: resources keep running here");
                     await(daemon.prepareRestart(), "restart", "operations", daemonLogger);
                   } else if (runsResources && timeoutSeconds > 0) {
-                    await(daemon.shutDownGracefully(Duration.ofSeconds(timeoutSeconds)), "shutdown", "resources", daemonLogger);
+                    await(
+                        daemon.shutDownGracefully(Duration.ofSeconds(timeoutSeconds)),
+                        "shutdown",
+                        "resources",
+                        daemonLogger);
                   }
                   daemon.close();
                   ended.countDown();

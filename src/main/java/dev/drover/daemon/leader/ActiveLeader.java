@@ -387,6 +387,10 @@ public final class ActiveLeader
         && !NodeListUpdater.runsNothing(LostNodeMarker.withMemberLost(state(), name), name);
   }
 
+  ShutdownApprover shutdownApprover() {
+    return shutdownApprover;
+  }
+
   /** Starts no further actions, because another member is about to lead. */
   void pausePlanning() {
     isPlanningPaused = true;

@@ -36,6 +36,8 @@ public final class LeadershipTransfer {
   /** The latest term in which this member tried to transfer its leadership. */
   private @Nullable EpochAndTerm transferredTerm;
 
+  private long repeatCount;
+
   public LeadershipTransfer(
       NodeContext context,
       ReplicatedState replicatedState,
@@ -54,6 +56,9 @@ public final class LeadershipTransfer {
   /** Handles a node's request to shut down, which the node repeats until it has done so. */
   public void shutdownRequested(ActiveLeader leader, String node) {
     boolean isLeaderItself = node.equals(context.node());
+    if (isLeaderItself) {
+      leader.shutdownApprover().leaderShutdownRequested();
+    }
     boolean isMarked = nodesShuttingDown(leader.state()).contains(node);
     if (isLeaderItself && !isMarked && awaitsSuccessor(leader)) {
       // Its resources keep running meanwhile.
@@ -80,16 +85,26 @@ public final class LeadershipTransfer {
   }
 
   private boolean awaitsSuccessor(ActiveLeader leader) {
-    return successors().isEmpty() && successorWait.keepWaiting(leader.state());
+    return !canTransfer() && successorWait.keepWaiting(leader);
   }
 
+  /**
+   * A new member is listed before its vote is committed, but Ratis refuses a transfer until then.
+   */
+  private boolean canTransfer() {
+    RaftReplica replica = log.replica();
+    return replica != null && !replica.isChangingVoters() && !successors().isEmpty();
+  }
+
+  /** Runs a step after a pause, in place of any step that is still due. */
   private void repeatWhileLeading(ActiveLeader leader, Runnable step) {
+    long count = ++repeatCount;
     context
         .loop()
         .schedule(
             POLL_INTERVAL,
             () -> {
-              if (leadershipManager.activeLeader() == leader) {
+              if (count == repeatCount && leadershipManager.activeLeader() == leader) {
                 step.run();
               }
             });
@@ -145,9 +160,8 @@ public final class LeadershipTransfer {
     if (!nodesShuttingDown(leader.state()).contains(context.node())) {
       return; // The shutdown has just been allowed.
     }
-    Set<String> successors = successors();
-    if (successors.isEmpty()) {
-      if (awaitsSuccessor(leader)) {
+    if (!canTransfer()) {
+      if (successorWait.keepWaiting(leader)) {
         leader.pausePlanning();
       } else {
         resumeDeciding(leader);
@@ -160,7 +174,7 @@ public final class LeadershipTransfer {
     context.logger().log(context.node() + " transfers leadership before it shuts down");
     var unused =
         replica
-            .transferLeadership(successors)
+            .transferLeadership(successors())
             .exceptionally(
                 problem -> {
                   context.loop().execute(() -> transferFailed(leader, problem));

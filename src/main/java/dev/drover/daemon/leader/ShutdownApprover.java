@@ -35,6 +35,7 @@ final class ShutdownApprover {
   /** The start ids of the daemons that may shut down, by node. */
   private final Map<String, String> approvedDaemons = new HashMap<>();
 
+  private boolean isLeaderShuttingDown;
   private boolean isLeaderStopped;
 
   /**
@@ -51,6 +52,16 @@ final class ShutdownApprover {
     this.replica = replica;
     this.currentState = currentState;
     this.isClosed = isClosed;
+  }
+
+  /** Notes the leader's own request, which the state lacks during a {@link SuccessorWait}. */
+  void leaderShutdownRequested() {
+    isLeaderShuttingDown = true;
+  }
+
+  /** Returns whether a node has shut down, and stays only until the leader has done so too. */
+  boolean isWaitingForLeader(String node) {
+    return waitingNodes.contains(node) && !hasRestarted(node);
   }
 
   /** Notes that the present daemon of a node may shut down, which is not committed yet. */
@@ -94,6 +105,7 @@ final class ShutdownApprover {
       isLeaderStopped = true;
       stopLeaderLast();
     } else if (isLeaderStopped
+        || isLeaderShuttingDown
         || LeadershipTransfer.nodesShuttingDown(currentState.get()).contains(dependencies.node())) {
       waitingNodes.add(node);
       stopLeaderLast();

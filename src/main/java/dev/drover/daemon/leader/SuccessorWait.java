@@ -27,7 +27,7 @@ public final class SuccessorWait {
   private final DaemonRestarts restarts;
   private final HealthExchange health;
 
-  private Duration time = MAX_TIME;
+  private Instant latestEnd = Instant.MAX;
   private @Nullable Instant end;
   private boolean hasExpired;
 
@@ -44,42 +44,45 @@ public final class SuccessorWait {
 
   /** Fits the wait into the time after which this daemon exits in any case. */
   public void shutdownRequested(Duration timeLimit) {
-    time = Collections.min(List.of(MAX_TIME, timeLimit.dividedBy(TIME_LIMIT_DIVISOR)));
+    latestEnd = context.monotonicClock().instant().plus(timeLimit.dividedBy(TIME_LIMIT_DIVISOR));
   }
 
   /** Begins or continues the wait, and returns whether it lasts. A daemon waits only once. */
-  boolean keepWaiting(ClusterState state) {
-    List<String> returning = returningMembers(state);
+  boolean keepWaiting(ActiveLeader leader) {
+    List<String> returning = returningMembers(leader);
     if (returning.isEmpty() || hasExpired) {
       return false;
     }
     String names = String.join(" or ", returning);
     Instant now = context.monotonicClock().instant();
-    if (end == null) {
-      end = now.plus(time);
+    if (end == null && now.isBefore(latestEnd)) {
+      end = Collections.min(List.of(now.plus(MAX_TIME), latestEnd));
       context
           .logger()
           .log(
               "%s postpones its shutdown for up to %d s, until %s can take over"
-                  .formatted(context.node(), time.toSeconds(), names));
-    } else if (!now.isBefore(end)) {
+                  .formatted(context.node(), Duration.between(now, end).toSeconds(), names));
+    } else if (end == null || !now.isBefore(end)) {
       hasExpired = true;
       context
           .logger()
           .warn(
-              "%s shuts down although %s cannot take over%nhint: start this daemon again, or run `drover status` on %s"
+              "%s shuts down although %s cannot take over yet%nhint: run `drover status` on %s to see whether services wait for this node"
                   .formatted(context.node(), names, names));
     }
     return !hasExpired;
   }
 
-  private List<String> returningMembers(ClusterState state) {
+  private List<String> returningMembers(ActiveLeader leader) {
+    ClusterState state = leader.state();
     Set<String> leaving = LeadershipTransfer.nodesShuttingDown(state);
     return context.site().memberNames().stream()
         .filter(name -> !name.equals(context.node()))
         .filter(name -> state.configuration().findNode(name).isPresent())
         .filter(name -> reachableNodes.sendsHeartbeats(name) || restarts.isRestarting(name))
         .filter(name -> !leaving.contains(name) && !restarts.hasAnnouncedShutdown(name))
+        // Release 0.5.0 announces a shutdown like a restart.
+        .filter(name -> !leader.shutdownApprover().isWaitingForLeader(name))
         .filter(name -> health.problemOf(name) == null && !health.isFaulty(name))
         .toList();
   }

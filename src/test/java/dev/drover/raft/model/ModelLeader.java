@@ -181,10 +181,14 @@ final class ModelLeader {
     }
   }
 
-  CompletableFuture<Void> setVoters(List<RaftMember> voters) {
-    if (change != null
+  boolean isChangingVoters() {
+    return change != null
         || log.votersIndex() > node.commitIndex
-        || !log.voters().previous().isEmpty()) {
+        || !log.voters().previous().isEmpty();
+  }
+
+  CompletableFuture<Void> setVoters(List<RaftMember> voters) {
+    if (isChangingVoters()) {
       return CompletableFuture.failedFuture(
           new IOException("another change of voters is in progress"));
     }

@@ -501,6 +501,9 @@ final class ModelNode implements RaftNode, GroupView {
     if (leadership == null) {
       return notLeader();
     }
+    if (leadership.isChangingVoters()) {
+      return CompletableFuture.failedFuture(new IOException("a change of voters is in progress"));
+    }
     leadership.transferTo(successor.name());
     CompletableFuture<Void> done = new CompletableFuture<>();
     awaitLeader(successor.name(), time.millis() + roundMillis(), done);

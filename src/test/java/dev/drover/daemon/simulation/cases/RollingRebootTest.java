@@ -104,6 +104,35 @@ class RollingRebootTest {
   }
 
   @Test
+  void leadershipIsNotOfferedWhileTheVoteIsBeingCommitted() {
+    try (ScriptedCluster cluster = withBackupShutDown()) {
+      cluster.machine("n1").services.callTimes.put("stop web", Duration.ofSeconds(9));
+      cluster.machine("n1").shutDown();
+      Runnable catchUp = bootBackupWithoutVote(cluster);
+
+      cluster.begin(Step.Kind.SLOW_SYNCS, "n2", "150");
+      catchUp.run();
+
+      assertBackupTakesOver(cluster);
+      cluster.assertFenced();
+    }
+  }
+
+  @Test
+  void backupThatReturnsLateDoesNotUseUpTheTimeForStops() {
+    try (ScriptedCluster cluster = withBackupShutDown()) {
+      cluster.machine("n1").stopWithin = Duration.ofSeconds(12);
+      cluster.machine("n1").services.callTimes.put("stop web", Duration.ofSeconds(9));
+      cluster.machine("n1").shutDown();
+
+      bootBackupWithoutVote(cluster);
+      cluster.awaitLog("n1: shutdown allowed");
+
+      assertThat(cluster.isLogged("postpones its shutdown")).as(cluster::log).isFalse();
+    }
+  }
+
+  @Test
   void absentBackupDoesNotDelayTheShutdown() {
     try (ScriptedCluster cluster = withBackupShutDown()) {
       assertThat(timeToShutDown(cluster, "n1").toSeconds()).isLessThan(5);
