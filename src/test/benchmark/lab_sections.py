@@ -1,5 +1,6 @@
 """The sections of `release` that run in the lab. Each returns a Markdown table."""
 import json
+import os
 import statistics
 import subprocess
 import time
@@ -27,6 +28,11 @@ def lab(results, stack, options, *arguments):
                 yield json.loads(line)
 
 
+def train_checkout() -> None:
+    """Creates the class archives that the daemons of a package have."""
+    run("./drover", "--version", env=dict(os.environ, DROVER_TRAINING="full"))
+
+
 def report(rows):
     return run("src/test/lab/report", "/dev/stdin", input="\n".join(map(json.dumps, rows))) + list_problems(rows)
 
@@ -39,6 +45,7 @@ def list_problems(rows):
 
 def failover(nodes, results):
     """Takes one cluster of each stack through all missing runs. A pair has the fencing delay of the quick start."""
+    train_checkout()
     options = ["flap_watch=8"] + ["fencing_delay=15s"] * (nodes == 2)
     scenarios = [scenario for scenario in SCENARIOS if scenario != "split" or nodes > 2]
     rows = []
@@ -106,6 +113,7 @@ def database(name, results):
             raise MeasurementError(f"the lab of `{stack}` ended before its last step")
         return steps
 
+    train_checkout()
     stacks = [stack for stack in DATABASE_TIMEOUTS if stack != "patroni" or name == "postgresql"]
     return report([step for number in range(results.runs) for stack in stacks
                    for step in results.take(f"{stack}-{number + 1}", lambda: measure(stack))])

@@ -29,11 +29,11 @@ def edited(file, text, old, new):
 
 
 def commands(lines, results, comparison):
-    """Runs commands on the only member of a cluster. Each release simulates its own copy of the scenario."""
+    """Runs commands on the only member of a cluster. Both simulate the previous release's copy of the scenario."""
     def time_command(release, line, running):
         environment = running[release.name].environment() if running else None
         codes = (0, 1) if line == "status --check" else (0,)
-        return 1000 * elapsed(run, release.drover, *line.split(), codes=codes, env=environment, cwd=release.home)
+        return 1000 * elapsed(run, release.drover, *line.split(), codes=codes, env=environment, cwd=comparison.previous.home)
 
     def measure_round(number, running):
         times = {line: {release.name: time_command(release, line, running) for release in comparison.in_turn(number)} for line in lines}
@@ -58,11 +58,11 @@ def commands(lines, results, comparison):
 class RuleCopy:
     """A copy of a release's built-in rules with its own cache, so that each edit has to be compiled."""
 
-    def __init__(self, release, work):
+    def __init__(self, release, work, scenario):
         rules = shutil.copytree(release.home / "rules", work / "rules")
         self.file = rules / "3-score/stickiness.drl"
         self.text = self.file.read_text()
-        self.command = [release.drover, "simulate", "--rules", rules, SCENARIO]
+        self.command = [release.drover, "simulate", "--rules", rules, scenario]
         self.options = {"cwd": release.home, "env": dict(os.environ, XDG_CACHE_HOME=str(work / "cache"))}
 
     def edit(self, number):
@@ -73,9 +73,10 @@ def rule(results, comparison):
     """Measures the time from an edit to the timeline: in a new process of each release, and with `--watch` from its first edit on."""
     def measure():
         comparison.install()
+        scenario = comparison.previous.home / SCENARIO
         with tempfile.TemporaryDirectory() as work:
-            copies = {release.name: RuleCopy(release, Path(work, release.home.name)) for release in comparison.both}
-            watched = RuleCopy(comparison.current, Path(work, "watched"))
+            copies = {release.name: RuleCopy(release, Path(work, release.home.name), scenario) for release in comparison.both}
+            watched = RuleCopy(comparison.current, Path(work, "watched"), scenario)
             rounds = []
             with WatchedCommand(watched.command, **watched.options) as watch:
                 for number in range(results.runs):
