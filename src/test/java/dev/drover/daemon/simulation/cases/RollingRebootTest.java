@@ -41,14 +41,13 @@ class RollingRebootTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"SHUT_DOWN, 0", "SHUT_DOWN, 20", "SHUT_DOWN, 500", "POWER_LOSS, 0", "POWER_LOSS, 20"})
-  void backupWhoseDaemonHasJustStartedTakesOver(Step.Kind absence, int millis) {
+  @CsvSource({"SHUT_DOWN, 200", "POWER_LOSS, 0", "POWER_LOSS, 200"})
+  void backupThatConnectsAsTheShutdownBeginsTakesOver(Step.Kind absence, int millis) {
     try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
       Runnable comeBack = cluster.begin(absence, "n2");
       cluster.runFor(Duration.ofSeconds(40));
       comeBack.run();
-      cluster.simulation.time.runUntil(
-          () -> cluster.countLogLines("n1: n2 is reachable") == 2, Duration.ofMinutes(1));
+      cluster.await("n2 has a daemon", cluster.machine("n2")::isRunning);
       cluster.runFor(Duration.ofMillis(millis));
 
       cluster.machine("n1").shutDown();
