@@ -10,6 +10,7 @@ archive=$cache/drover.jsa
 archived=$cache/drover.archived # what the last attempt to create an archive was for, so that a failure is not repeated
 daemon_archive=$cache/daemon.jsa # only training.sh creates it
 remembered=$cache/drover.java
+huge_page_modes=/sys/kernel/mm/transparent_hugepage/enabled
 
 # die CAUSE HINT [EXIT_CODE]: prints an error as Drover does, and exits
 die() {
@@ -129,7 +130,15 @@ profile_options() {
     awk '/^[0-9]+$/ { half = int($1 / 2097152); if (!least || half < least) least = half }
       END { print !least ? 1024 : least < 3584 ? least : 3584 }')
   echo "-Xmx${heap}m -Xmn$((heap * 4 / 5))m -XX:SurvivorRatio=16" \
-    "-XX:+UseParallelGC -XX:-UseAdaptiveSizePolicy -XX:+UseTransparentHugePages"
+    "-XX:+UseParallelGC -XX:-UseAdaptiveSizePolicy"
+}
+
+# Huge pages speed up commands that allocate much. If the kernel has none, Java would put a warning before the command's output
+add_huge_pages() {
+  [ -r "$huge_page_modes" ] && read -r modes <"$huge_page_modes" || return 0
+  case $modes in
+    *'[always]'* | *'[madvise]'*) options="$options -XX:+UseTransparentHugePages" ;;
+  esac
 }
 
 # G1 enlarges the heap without a full collection, whose pause could cost a busy machine its heartbeats. HeapShrinker returns that
@@ -179,9 +188,8 @@ choose_options() {
       # many threads that each allocate much; the optimizing compiler would cost more than it saves in a minute
       options='-XX:TieredStopAtLevel=1 -XX:+UseParallelGC'
       if names_large_cluster "$@"; then
-        options='-XX:+UseParallelGC -XX:+UseTransparentHugePages'
         # with its default inlining, the optimizing compiler takes about as long as the search itself
-        options="$options -XX:FreqInlineSize=70 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=600"
+        options='-XX:+UseParallelGC -XX:FreqInlineSize=70 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=600'
       fi ;;
     demo)
       # the demo starts its nodes with its own options
@@ -195,6 +203,9 @@ choose_options() {
             break ;;
         esac
       done ;;
+  esac
+  case ${1:-} in
+    simulate | explore | test | rules | policy) add_huge_pages ;;
   esac
 }
 

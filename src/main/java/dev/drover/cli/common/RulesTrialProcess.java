@@ -68,7 +68,11 @@ public final class RulesTrialProcess {
             "-XX:TieredStopAtLevel=1",
             "-XX:CICompilerCount=1",
             "-XX:+UseSerialGC",
-            "-XX:-UseContainerSupport"));
+            "-XX:-UseContainerSupport",
+            "-XX:+UseTransparentHugePages",
+            // A warning, about huge pages or an archive, would become part of the result.
+            "-XX:-PrintWarnings",
+            "-Xlog:disable"));
     command.addAll(archiveOptions());
     command.addAll(
         List.of(
@@ -98,12 +102,11 @@ public final class RulesTrialProcess {
     if (archive == null || !Files.isReadable(Path.of(archive))) {
       return List.of();
     }
-    // Java ignores an archive that does not fit. Its warning would become part of the result.
+    // Java ignores an archive that does not fit.
     Stream<String> sharing =
         Stream.of(
             "-XX:SharedArchiveFile=" + archive,
             "-Xshare:auto",
-            "-Xlog:disable",
             // Like a command, this process accepts no connections, and need not move the archive.
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:ArchiveRelocationMode=0");

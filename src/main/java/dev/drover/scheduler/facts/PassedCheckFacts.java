@@ -21,7 +21,7 @@ public final class PassedCheckFacts {
 
   /** Returns the passes that the report of a node shows. */
   public static List<PassedChecks> of(String nodeId, @Nullable NodeState report) {
-    if (report == null || report.wasLost() || report.wentOffline()) {
+    if (report == null || report.wasLost() || report.wentOffline() || !hasAnyPass(report)) {
       return List.of();
     }
     List<PassedChecks> facts = new ArrayList<>();
@@ -41,6 +41,11 @@ public final class PassedCheckFacts {
       }
     }
     return facts;
+  }
+
+  private static boolean hasAnyPass(NodeState report) {
+    return report.attributes().keySet().stream()
+        .anyMatch(name -> name.startsWith(CheckConfig.PASSED_AT));
   }
 
   private static boolean isStartingOrStopping(OperationRecord latest) {
