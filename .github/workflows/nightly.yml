@@ -20,6 +20,7 @@ jobs:
         include:
           # The lab, systemd, container engines and a fresh Debian need namespaces and mounts.
           - {check: exhaustive, minutes: 300, options: --init --privileged}
+          - {check: days, minutes: 180, options: --init}
           - {check: seeds, minutes: 90, options: --init}
           - {check: reverts, minutes: 60, options: --init}
           - {check: releases, minutes: 60, options: --init}

@@ -57,6 +57,13 @@ public final class DaySearch implements Callable<Integer> {
   List<ShippedCluster> clusters = List.of(ShippedCluster.values());
 
   @Option(
+      names = "--except",
+      split = ",",
+      paramLabel = "NAME",
+      description = "Leave out these clusters.")
+  List<ShippedCluster> omittedClusters = List.of();
+
+  @Option(
       names = "--event",
       split = ",",
       paramLabel = "NAME",
@@ -155,6 +162,7 @@ public final class DaySearch implements Callable<Integer> {
             .forEach(days::add);
       }
     }
+    days.removeIf(day -> omittedClusters.contains(day.cluster()));
     days.removeIf(
         day -> events.stream().noneMatch(event -> event == day.first() || event == day.second()));
     return days;

@@ -8,7 +8,6 @@ import dev.drover.daemon.simulation.Story;
 import dev.drover.daemon.simulation.Violation.Guarantee;
 import dev.drover.daemon.simulation.Wait;
 import dev.drover.levels.TestLevel;
-import dev.drover.policy.Sweeps;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -16,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,18 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OrdinaryDaysTest {
   private static final String SAMPLE = "1/400";
 
-  /** With all pairs, the largest cluster outlasts the other tests, and would leave a core idle. */
-  private static final int THREADS = Sweeps.IS_EXHAUSTIVE ? 2 : 1;
-
-  /** With a handover, all pairs take most of an hour, so only some files run them all. */
-  private static final Set<ShippedCluster> ALWAYS_SAMPLED =
-      Set.of(
-          ShippedCluster.ETHEREUM,
-          ShippedCluster.HANDOVER,
-          ShippedCluster.QUICK_START,
-          ShippedCluster.ROLE_COMMANDS,
-          ShippedCluster.HANDOVER_FOLLOWERS);
-
   /** Scenarios interrupt the transitions of this file. It is no example for operators. */
   private static final String FIXTURE = "scenarios/interruptions/cluster.yaml";
 
@@ -56,11 +42,7 @@ class OrdinaryDaysTest {
     int exitCode =
         DaySearch.commandLine()
             .setOut(new PrintWriter(output))
-            .execute(
-                "--threads=" + THREADS,
-                "--cluster=" + Step.word(cluster),
-                "--part="
-                    + (Sweeps.IS_EXHAUSTIVE && !ALWAYS_SAMPLED.contains(cluster) ? "1/1" : SAMPLE));
+            .execute("--threads=1", "--cluster=" + Step.word(cluster), "--part=" + SAMPLE);
 
     assertEquals(0, exitCode, output::toString);
   }
