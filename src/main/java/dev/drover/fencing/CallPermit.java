@@ -20,4 +20,9 @@ public interface CallPermit {
   default Duration reconnectTime() {
     return Duration.ZERO;
   }
+
+  /** Returns whether the node may fence this member too, but is meant to do so later. */
+  default boolean hasHeadStart() {
+    return false;
+  }
 }

@@ -236,7 +236,14 @@ final class DeviceAttemptRunner {
             : new FencingDelay.Parts(permit.timeToCatchUp(), Duration.ZERO, Duration.ZERO);
     Duration reconnectTime = hasLevelStarted ? Duration.ZERO : permit.reconnectTime();
     return new FencingDelay(
-            timer, runner.queries(), level, request, parts, reconnectTime, this::isWaiting)
+            timer,
+            runner.queries(),
+            level,
+            request,
+            parts,
+            reconnectTime,
+            permit.hasHeadStart(),
+            this::isWaiting)
         .start()
         .thenApply(
             outcome -> {

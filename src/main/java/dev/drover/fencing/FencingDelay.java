@@ -58,6 +58,12 @@ final class FencingDelay {
   /** An answer may take twice as long as the one before, and this time. */
   private static final Duration JITTER = Duration.ofSeconds(3);
 
+  /**
+   * If an answer is overdue by at most this time, the other member may not have noticed the outage.
+   * Its queries begin at other moments, and agents retransmit only after some seconds.
+   */
+  private static final Duration BRIEF_OUTAGE = Duration.ofSeconds(6);
+
   /** An outage that an earlier level or attempt has met counts for so long. */
   private static final Duration SILENCE_MEMORY = Duration.ofMinutes(1);
 
@@ -73,6 +79,7 @@ final class FencingDelay {
   private final FencingRequest request;
   private final Parts parts;
   private final Duration reconnectTime;
+  private final boolean hasHeadStart;
   private final BooleanSupplier isWanted;
   private final Duration startTime;
   private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
@@ -88,6 +95,11 @@ final class FencingDelay {
 
   private Duration lastAnswerTime = Duration.ZERO;
 
+  /** When the devices last reported that the node is on; null if they have not, or it is off. */
+  private @Nullable Duration seenOnAt;
+
+  private Duration dueAt = Duration.ZERO;
+
   /** When the running query began; null between two queries. */
   private @Nullable Duration askedAt;
 
@@ -100,6 +112,7 @@ final class FencingDelay {
    * Creates a delay that has not started.
    *
    * @param reconnectTime zero if this member does not check its network
+   * @param hasHeadStart see {@link CallPermit#hasHeadStart}
    * @param isWanted the delay may end early once this returns false
    */
   FencingDelay(
@@ -109,6 +122,7 @@ final class FencingDelay {
       FencingRequest request,
       Parts parts,
       Duration reconnectTime,
+      boolean hasHeadStart,
       BooleanSupplier isWanted) {
     this.timer = timer;
     this.queries = queries;
@@ -116,6 +130,7 @@ final class FencingDelay {
     this.request = request;
     this.parts = parts;
     this.reconnectTime = reconnectTime;
+    this.hasHeadStart = hasHeadStart;
     this.isWanted = isWanted;
     this.startTime = timer.now();
     this.checksNetwork = !reconnectTime.isZero();
@@ -138,6 +153,7 @@ final class FencingDelay {
   private void endAfter(Duration delay) {
     int count = ++endCount;
     isDue = false;
+    dueAt = timer.now().plus(delay);
     timer.schedule(
         delay,
         () -> {
@@ -266,13 +282,27 @@ final class FencingDelay {
       boolean isEarly = since(startTime).compareTo(parts.fixed()) < 0;
       endAt(isEarly ? parts.total().minus(parts.skippable()) : parts.total());
     } else if (status != Kind.ON || isOverdue(answerTime)) {
-      restart(answerTime.compareTo(PROMPT) > 0 || queries.hadSilenceWithin(SILENCE_MEMORY));
+      if (hasHeadStart && wasOutageBrief()) {
+        keepTurn();
+      } else {
+        restart(answerTime.compareTo(PROMPT) > 0 || queries.hadSilenceWithin(SILENCE_MEMORY));
+      }
     } else if (isDue) {
       end(null);
     }
     status = next;
     statusFailures = 0;
     lastAnswerTime = answerTime;
+    seenOnAt = next == Kind.ON ? timer.now() : null;
+  }
+
+  private boolean wasOutageBrief() {
+    return seenOnAt != null && !isOverdue(since(seenOnAt).minus(PAUSE).minus(BRIEF_OUTAGE));
+  }
+
+  /** Only lets the node reconnect. With a restart, this member could fall behind the other one. */
+  private void keepTurn() {
+    postpone(Collections.max(List.of(dueAt.minus(timer.now()), reconnectTime)));
   }
 
   /** Tells a device that cannot be reached from one that only cannot report a status. */
@@ -293,8 +323,12 @@ final class FencingDelay {
 
   /** Counts the delay from now, so that the member with the shorter one keeps its head start. */
   private void restart(boolean mayHaveReturned) {
+    postpone(mayHaveReturned ? parts.total().plus(reconnectTime) : parts.total());
+  }
+
+  private void postpone(Duration delay) {
     checksNetwork &= ++restarts < MAX_RESTARTS;
-    endAfter(mayHaveReturned ? parts.total().plus(reconnectTime) : parts.total());
+    endAfter(delay);
   }
 
   private void stopCheckingNetwork() {

@@ -116,7 +116,7 @@ public final class FencingMessageHandler {
         assignment,
         replicatedState.current().state(),
         by,
-        isLostPartner(assignment.target()),
+        isLostPartner(assignment.target()) ? FencerPosition.ALONE : FencerPosition.CONNECTED,
         (certainty, reason) ->
             context
                 .loop()

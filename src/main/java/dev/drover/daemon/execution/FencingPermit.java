@@ -41,10 +41,9 @@ final class FencingPermit {
    *
    * @param isDecidedHere whether no cancellation can be lost. After its first call, such a request
    *     is only delayed, because a new one would begin with the first level and its delay.
-   * @param reconnectTime see {@link CallPermit#reconnectTime}
    */
   CallPermit forRequest(
-      String node, Instant arrival, boolean isDecidedHere, Duration reconnectTime) {
+      String node, Instant arrival, boolean isDecidedHere, FencerPosition position) {
     AtomicBoolean hasCalled = new AtomicBoolean();
     return new CallPermit() {
       @Override
@@ -59,7 +58,12 @@ final class FencingPermit {
 
       @Override
       public Duration reconnectTime() {
-        return reconnectTime;
+        return position == FencerPosition.CONNECTED ? Duration.ZERO : FencingService.RECONNECT_TIME;
+      }
+
+      @Override
+      public boolean hasHeadStart() {
+        return position == FencerPosition.ALONE_WITH_HEAD_START;
       }
     };
   }

@@ -164,16 +164,12 @@ public final class FencingService implements AutoCloseable {
         .device();
   }
 
-  /**
-   * Fences a node with the devices that are configured for it.
-   *
-   * @param isAlone whether this member reaches no other voter, and so may have lost its network
-   */
+  /** Fences a node with the devices that are configured for it. */
   public void startFencing(
       FencingAssignment assignment,
       ClusterState state,
       String requester,
-      boolean isAlone,
+      FencerPosition position,
       ResultListener listener) {
     Instant arrival = monotonicClock.instant();
     if (permit.rejects(assignment.target(), arrival)) {
@@ -189,8 +185,7 @@ public final class FencingService implements AutoCloseable {
       ownTargets.put(assignment.target(), mark);
     }
     CallPermit callPermit =
-        permit.forRequest(
-            assignment.target(), arrival, isDecidedHere, isAlone ? RECONNECT_TIME : Duration.ZERO);
+        permit.forRequest(assignment.target(), arrival, isDecidedHere, position);
     var unused =
         requestedAttempts
             .joinOrStart(assignment, () -> fencingExecutor.fence(request, callPermit))

@@ -2,12 +2,14 @@ package dev.drover.daemon.pair;
 
 import static dev.drover.daemon.execution.FencingService.RECONNECT_TIME;
 
+import dev.drover.controller.FencingTurns;
 import dev.drover.controller.PairSituation;
 import dev.drover.controller.PairSituation.Circumstance;
 import dev.drover.controller.PairVerdict;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.execution.FencerPosition;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.membership.Membership;
@@ -671,6 +673,24 @@ public final class TwoMemberFailover implements PairFailover {
     networkCheck.runWhenReachable(() -> state instanceof PairState.Fencing, task);
   }
 
+  /**
+   * Returns the position of this member, if it waits so long for its turn. With equal priorities it
+   * has no head start, because the other member does not wait.
+   */
+  private FencerPosition findPosition(String peer, Duration wait) {
+    FencingTurns turns = schedule.latestTurns(peer);
+    if (wait.isZero() || wait.compareTo(turns.offset()) > 0) {
+      return FencerPosition.ALONE;
+    }
+    ClusterState known = replicatedState.current().state();
+    boolean doesPeerYield =
+        TwoMemberFencing.findDelayedFencing(
+                context.node(), rules.planner(Decider.SURVIVOR), known, context.clock().instant())
+            .filter(ofThisMember -> turns.yields(ofThisMember.delay()))
+            .isPresent();
+    return doesPeerYield ? FencerPosition.ALONE_WITH_HEAD_START : FencerPosition.ALONE;
+  }
+
   private void startFencing(PairState.Loss loss) {
     String peer = loss.member();
     replicatedState.assumeEntriesOf(logSelection.replica(), context.logger());
@@ -689,7 +709,9 @@ public final class TwoMemberFailover implements PairFailover {
                     assignment,
                     lost,
                     context.node(),
-                    loss.cause() == PairState.Cause.UNREACHABLE,
+                    loss.cause() == PairState.Cause.UNREACHABLE
+                        ? findPosition(peer, Duration.ofMillis(assignment.delayMs()))
+                        : FencerPosition.CONNECTED,
                     ended),
             this::runWhenNetworkIsReachable,
             (action, reason) -> continueAlone(peer, action, reason, false, false),

@@ -96,7 +96,7 @@ class FencingServiceTest {
             LeaderToken.NONE, 1, "b", "off", 0, 0, 10_000, levels, Set.of(excluded), null, null),
         state,
         "a",
-        false,
+        FencerPosition.CONNECTED,
         (certainty, reason) -> result.complete(reason));
     return result.get(30, TimeUnit.SECONDS);
   }

@@ -84,6 +84,8 @@ class OrdinaryDaysTest {
         "haproxy:upgrade-active+3+crash-and-slow-start",
         // The proxy exits on the node to which an operator has moved the address.
         "haproxy:move+3+crash-and-slow-start",
+        // Only the active member of a split pair notices that the devices were silent.
+        "drbd:split+6+switch-5s",
         // The only voter loses its own network.
         "haproxy:full-disk-active+24+switch-20s"
       })
