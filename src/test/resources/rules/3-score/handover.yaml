@@ -72,6 +72,28 @@
     - with: {MaySign: [peer, n1]}
     - changed: {Signer: {outermost: citizen}}
 
+"A move does not take a signer from the node that signed last to one from which its follower is banned":
+  fires:
+    given:
+      - Signer: [peer, peer, STARTED, 5000]
+      - ChainFollower: [peer, citizen, citizen]
+      - Resource: peer
+      - Resource: citizen
+      - LocationPreference: {id: move, resource: peer, node: n2, score: INFINITY}
+      - HandoverState: {resource: peer, node: n1, signedLast: true}
+      - HandoverState: {resource: peer, node: n2}
+      - Usable: n1
+      - Ban: [citizen, n2, migration-threshold]
+    concludes:
+      - Ban: [peer, n2, its follower being banned there]
+  silent:
+    - with: {MaySign: [peer, n2]}
+    - with: {Ban: [peer, n1, migration-threshold]}
+    - with: {ScoreOnNode: [peer, n1, -INFINITY, cli-ban]}
+    - changed: {Usable: {node: n2}}
+    - changed: {Ban: {node: n1}}
+    - changed: {LocationPreference: {score: 100}}
+
 "A follower that avoids its signer does not push it to another node":
   fires:
     given:

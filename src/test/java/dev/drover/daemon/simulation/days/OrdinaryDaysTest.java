@@ -86,6 +86,8 @@ class OrdinaryDaysTest {
         "haproxy:move+3+crash-and-slow-start",
         // Only the active member of a split pair notices that the devices were silent.
         "drbd:split+6+switch-5s",
+        // The signer is moved to a node whose follower cannot start.
+        "validator-pair:bystander-cannot-start+3+move",
         // The only voter loses its own network.
         "haproxy:full-disk-active+24+switch-20s"
       })
