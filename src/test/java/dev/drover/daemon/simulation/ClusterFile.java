@@ -207,6 +207,11 @@ public final class ClusterFile {
     return onFail.containsValue("block");
   }
 
+  /** Returns whether the cluster must leave a service alone after its monitor has failed. */
+  boolean blocksAfterFailedMonitor(String service) {
+    return service.equals("web") && "block".equals(onFail.get("monitor"));
+  }
+
   /** Whether a failure of {@code web} may have its node fenced. */
   boolean mayFence() {
     return onFail.containsValue("fence");

@@ -223,12 +223,18 @@ final class Remedies {
               matches(CLEANUP, commandsIn(status)).stream()
                   .map(command -> command.group(1))
                   .filter(resource -> waiting.contains(ClusterFile.serviceOf(resource)))
-                  .forEach(
-                      resource ->
-                          cluster.operator.change(
-                              leader, "cleanup", Map.of("resource", resource), () -> {})));
+                  .forEach(resource -> repairAndCleanUp(leader, resource)));
     }
     return state.isPresent();
+  }
+
+  /** A cleanup does not end a hang, and {@code on-fail: block} forbids the cluster to do so. */
+  private void repairAndCleanUp(String leader, String resource) {
+    String service = ClusterFile.serviceOf(resource);
+    if (cluster.changes.file().blocksAfterFailedMonitor(service)) {
+      cluster.machines().forEach(machine -> machine.services.endIfHanging(service));
+    }
+    cluster.operator.change(leader, "cleanup", Map.of("resource", resource), () -> {});
   }
 
   /** Passes on the status of a member, unless it does not answer in time. */

@@ -192,6 +192,14 @@ public final class SimulatedServices {
     kill(service);
   }
 
+  /** Ends the process of a service if it hangs, as an operator would. */
+  void endIfHanging(String service) {
+    if (hangingServices.contains(service)) {
+      cluster.log(machine.name, "the operator ends the hung " + service);
+      setState(service, State.DEAD);
+    }
+  }
+
   /** Breaks a service so that only its checks notice. */
   void hang(String service) {
     if (runs(service)) {

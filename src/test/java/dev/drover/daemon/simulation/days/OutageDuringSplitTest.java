@@ -6,7 +6,6 @@ import dev.drover.daemon.simulation.SimulatedCluster;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.levels.TestLevel;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,18 +40,26 @@ class OutageDuringSplitTest {
   @ParameterizedTest
   @CsvSource({"3, 26.1, 7", "6, 26.2, 7", "6, 26.3, 9"})
   void firstMemberSurvivesATie(int seed, double start, int length) {
-    List<String> fenced = findFencedMachines(seed, "12s standby node1 for 600s", "12s standby node2 for 600s", SPLIT, OUTAGE.formatted(start, length));
+    List<String> fenced =
+        findFencedMachines(
+            seed,
+            "12s standby node1 for 600s",
+            "12s standby node2 for 600s",
+            SPLIT,
+            OUTAGE.formatted(start, length));
 
     assertThat(fenced).containsExactly("node2");
   }
 
   private static List<String> findFencedMachines(int seed, String... steps) {
-    try (SimulatedCluster cluster = new SimulatedCluster(ShippedCluster.DRBD.setup(seed), line -> {})) {
+    try (SimulatedCluster cluster =
+        new SimulatedCluster(ShippedCluster.DRBD.setup(seed), line -> {})) {
       cluster.boot();
       for (String step : steps) {
         cluster.faults.schedule(Step.parse(step));
       }
-      cluster.time.runUntil(() -> !cluster.powerSwitch.fencedNodes.isEmpty(), Duration.ofMinutes(2));
+      cluster.time.runUntil(
+          () -> !cluster.powerSwitch.fencedNodes.isEmpty(), Duration.ofMinutes(2));
       cluster.time.runFor(AFTERMATH);
       return cluster.powerSwitch.fencedNodes;
     }
