@@ -21,7 +21,7 @@ public interface CallPermit {
     return Duration.ZERO;
   }
 
-  /** Returns whether the node may fence this member too, but is meant to do so later. */
+  /** Returns whether the node may fence this member too, but has a later turn. */
   default boolean hasHeadStart() {
     return false;
   }

@@ -92,7 +92,10 @@ class StrictStartersTest {
     assertThat(CommandResult.run("test --strict", folder).expect(0))
         .containsPattern("[34] scenarios passed");
     CommandResult.run(
-            "explore --strict --threads 1", file, "--output-dir", folder.resolve("violations"))
+            "explore --strict --threads 1 --time-limit 1h",
+            file,
+            "--output-dir",
+            folder.resolve("violations"))
         .expect(0);
   }
 
