@@ -93,6 +93,8 @@
     - changed: {Usable: {node: n2}}
     - changed: {Ban: {node: n1}}
     - changed: {LocationPreference: {score: 100}}
+    - changed: {LocationPreference: {id: amended--primary-peer-on-n2}}
+    - changed: {Signer: {role: PROMOTED}}
 
 "A follower that avoids its signer does not push it to another node":
   fires:
