@@ -1,7 +1,6 @@
 package dev.drover.cli.starter;
 
 import dev.drover.cli.common.UsageException;
-import dev.drover.model.NaturalOrder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,8 +60,8 @@ record StarterMachines(List<String> nodes, List<String> witnesses, List<StarterD
   }
 
   void addTo(TemplateValues values) {
-    // Of equal nodes, a service begins on the one whose name comes first.
-    List<String> sorted = nodes.stream().sorted(NaturalOrder.NAMES).toList();
+    // Of equal nodes, a service begins on the one whose name comes first, character by character.
+    List<String> sorted = nodes.stream().sorted().toList();
     values
         .putList("nodes", sorted)
         .putList("witnesses", witnesses)

@@ -48,7 +48,7 @@ class StrictStartersTest {
   /** Returns names that are hard to sort, or that mean something in YAML. */
   static Stream<String> unusualNodes() {
     Stream<String> all = Stream.of("null,010", "node10,node9", "B,a", "proxy.example.org,no");
-    return Sweeps.IS_EXHAUSTIVE ? all : all.limit(1);
+    return Sweeps.IS_EXHAUSTIVE ? all : all.limit(2);
   }
 
   @ParameterizedTest
