@@ -94,14 +94,18 @@ final class CheckFaults {
         List.of(new CheckReturns(active.check().name(), active.service(), node, true, null, 0)));
   }
 
-  /** Stops one value. The others rise, also if they only come from the status of a cluster. */
+  /** Stops one value, while the others rise. */
   private static Fault stall(ActiveCheck stalled, List<ActiveCheck> active) {
-    List<ActiveCheck> withoutResult =
-        withSameSource(stalled, active).stream().filter(each -> each.result() == null).toList();
-    List<ScenarioEvent> events = continueValues(withoutResult, RISE_PER_MINUTE);
+    List<ScenarioEvent> events = keepRising(withSameSource(stalled, active));
     events.add(returns(stalled, stalled.node(), valueOf(stalled), 0));
     return Fault.of(
         Fault.Kind.CHECK_FAILURE, nameOf(stalled) + " stalls on " + stalled.node(), events);
+  }
+
+  /** Lets those values of one source rise that only come from the status of a cluster. */
+  static List<ScenarioEvent> keepRising(List<ActiveCheck> checks) {
+    return continueValues(
+        checks.stream().filter(each -> each.result() == null).toList(), RISE_PER_MINUTE);
   }
 
   /** Stops the values of all checks that follow the same source, such as a chain. */
@@ -125,7 +129,7 @@ final class CheckFaults {
   }
 
   /** Lets each check continue from its own value, and from the highest one on other nodes. */
-  private static List<ScenarioEvent> continueValues(List<ActiveCheck> checks, int risePerMinute) {
+  static List<ScenarioEvent> continueValues(List<ActiveCheck> checks, int risePerMinute) {
     BigDecimal highest =
         checks.stream()
             .map(CheckFaults::valueOf)

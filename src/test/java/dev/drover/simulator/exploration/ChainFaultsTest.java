@@ -18,31 +18,41 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the search tries a halt and a lagging backup. */
 @Tag(TestLevel.SWEEPS)
 class ChainFaultsTest {
 
   private static StartingPoint start(int margin) throws InputException {
+    return start(Form.FOLLOWERS.file(margin, 10));
+  }
+
+  private static StartingPoint start(String file) throws InputException {
     return StartingPoint.of(
-        "test",
-        ClusterFileReader.read(Form.FOLLOWERS.file(margin, 10), "test"),
-        ScenarioReader.DEFAULT_START_TIME,
-        PLANNER);
+        "test", ClusterFileReader.read(file, "test"), ScenarioReader.DEFAULT_START_TIME, PLANNER);
   }
 
   private static Exploration explore(StartingPoint start) {
+    return explore(
+        start,
+        fault ->
+            fault.name().equals("a loses power") || fault.events().get(0) instanceof ChainEvent);
+  }
+
+  private static Exploration explore(StartingPoint start, Predicate<Fault> isSelected) {
     return Explorer.explore(
         PLANNER,
         start,
         new Explorer.Limits(1, 100, Duration.ofHours(1), 1),
         (faults, done, total, findings) -> {},
-        fault ->
-            fault.name().equals("a loses power") || fault.events().get(0) instanceof ChainEvent);
+        isSelected);
   }
 
   @Test
@@ -61,6 +71,27 @@ class ChainFaultsTest {
         .startsWith("the chain is halted");
     assertThat(effects.get("a loses power, b lags 20s behind the chain").downtime())
         .isEqualTo(effects.get("a loses power").downtime().plusSeconds(20));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a receives no more blocks, 'attribute: height,', MOVES",
+    "b receives no more blocks, 'attribute: height,', UNAFFECTED",
+    "the chain halts, 'attribute: height,', UNAFFECTED",
+    // Without an attribute, the nodes cannot tell a halt from a stall.
+    "the chain halts, '', RESTARTS"
+  })
+  void heightStopsWithTheBlocks(String fault, String attribute, Effect.Kind expected)
+      throws InputException {
+    String height = "height: {command: height, %s advances-within: 30s}, ".formatted(attribute);
+    String file = Form.CITIZEN.file(5, 10).replace("checks: {", "checks: {" + height);
+    String threshold = attribute.isEmpty() ? "INFINITY" : "1";
+    StartingPoint start =
+        start(file.replace("resource: {", "resource: {migration-threshold: " + threshold + ", "));
+
+    assertThat(explore(start, each -> each.name().equals(fault)).table().rows())
+        .extracting(row -> row.effects().get(0).kind())
+        .containsExactly(expected);
   }
 
   @Test
