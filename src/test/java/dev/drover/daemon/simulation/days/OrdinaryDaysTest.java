@@ -74,6 +74,7 @@ class OrdinaryDaysTest {
         "no-lagging-backup:maintenance-active+3+hang-active",
         // The peer loses its database while the citizen is stopped after failures.
         "no-lagging-backup:bystander-cannot-start+48+lost-database-active",
+        "no-lagging-backup:bystander-crashes-twice+24+lost-database-active",
         // The spare's maintenance ends during the slow start of the other instance.
         "unprotected-roles:maintenance-backup+3+crash-and-slow-start",
         // The signer exits while it is demoted.

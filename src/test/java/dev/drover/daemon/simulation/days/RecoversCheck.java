@@ -78,8 +78,7 @@ final class RecoversCheck {
       case SWITCHOVER -> STARTS_MILLIS + state.file.handoverTime().toMillis();
       case KILL_INSTANCE -> hitsService ? timeToNoticeExit(step.argument()) : 0;
       case HANG_SERVICE -> hitsService ? timeToFail(state.check().orElseThrow()) : 0;
-      case LOSE_DATABASE ->
-          state.chainCheck().advancesWithin().toMillis() + timeToFail(state.chainCheck());
+      case LOSE_DATABASE -> timeToNoticeLostDatabase(entry.machine);
       default -> 0;
     };
   }
@@ -91,6 +90,13 @@ final class RecoversCheck {
             .mapToLong(operation -> DurationParser.parseMillisOrZero(operation.interval()))
             .max()
             .orElse(0);
+  }
+
+  /** With {@code max-behind} and another node to compare with, a check does not await a stall. */
+  private long timeToNoticeLostDatabase(SimulatedMachine machine) {
+    CheckConfig check = state.progressCheck();
+    boolean isBehind = check.maxBehind().isPresent() && state.isChainFollowedBeside(machine);
+    return (isBehind ? 0 : check.advancesWithin().toMillis()) + timeToFail(check);
   }
 
   private static long timeToFail(CheckConfig check) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -288,6 +289,21 @@ final class TrueState {
     return file.signer().map(SignerSettings::check).or(this::check).orElseThrow();
   }
 
+  /** Returns the check that notices when a machine gets no further blocks. */
+  CheckConfig progressCheck() {
+    return Stream.concat(Stream.of(chainCheck()), checks().stream())
+        .filter(check -> !check.advancesWithin().isZero())
+        .findFirst()
+        .orElseGet(this::chainCheck);
+  }
+
+  /** Whether another machine runs a service that follows the chain. */
+  boolean isChainFollowedBeside(SimulatedMachine machine) {
+    return nodes.stream()
+        .filter(other -> other != machine)
+        .anyMatch(other -> file.chainServices().stream().anyMatch(other.services::runs));
+  }
+
   /** Whether a machine is the last one on which the signer has had its key. */
   boolean hasSignedLast(SimulatedMachine machine) {
     return machine == lastSigner;
@@ -295,11 +311,12 @@ final class TrueState {
 
   /** Returns the first check of the service. */
   Optional<CheckConfig> check() {
+    return checks().stream().findFirst();
+  }
+
+  private List<CheckConfig> checks() {
     return CheckConfig.in(
-            SettingSet.combine(
-                file.configuration().findResource(service.main()).orElseThrow().meta()))
-        .stream()
-        .findFirst();
+        SettingSet.combine(file.configuration().findResource(service.main()).orElseThrow().meta()));
   }
 
   /**
