@@ -168,7 +168,7 @@ class SimulationTest {
                 Search.class.getName()));
     command.addAll(arguments);
     TimeLimitedProgram.Result there =
-        TimeLimitedProgram.run(command, new byte[0], Duration.ofMinutes(3));
+        TimeLimitedProgram.run(command, new byte[0], Duration.ofMinutes(3L * seeds));
 
     assertEquals(seeds, digests(here.toString()).size(), here::toString);
     assertEquals(digests(here.toString()), digests(there.output()));
