@@ -97,7 +97,7 @@ public final class SimulatedRequests {
               && services.state(service) != SimulatedServices.State.BROKEN;
       return ResourceAgent.completeWithoutRunning(
           answers
-              ? output(respond(service, new CheckConfig("", call.parameters())))
+              ? output(respond(service, new CheckConfig(checkNameOf(call), call.parameters())))
               : AgentResult.error("Connection refused", Duration.ZERO),
           whenEnded);
     }
@@ -114,9 +114,12 @@ public final class SimulatedRequests {
                     : result));
   }
 
+  private static String checkNameOf(AgentCall call) {
+    return call.resource().replaceFirst(".*/", "");
+  }
+
   private AgentResult checkNode(AgentCall call) {
-    String check = call.resource().replaceFirst(".*/", "");
-    if (failingNodeChecks.contains(check)) {
+    if (failingNodeChecks.contains(checkNameOf(call))) {
       return AgentResult.error("the node is unhealthy", Duration.ZERO);
     }
     // A healthy node has no lag, and nothing waits there.

@@ -22,7 +22,7 @@ import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -95,13 +96,19 @@ final class DaemonTrial implements AutoCloseable {
     boolean failsCheck =
         Set.of(Fault.Kind.CHECK_FAILURE, Fault.Kind.SLOW_PROGRESS).contains(faults.get(0).kind());
     cluster.time.runFor(
-        Collections.max(
-            List.of(downtime.plus(REACTION_TIME), failsCheck ? CHECK_ROUNDS : Duration.ZERO)));
+        downtime.plus(REACTION_TIME).plus(failsCheck ? timeForChecks() : Duration.ZERO));
     assertTrue(cluster.time.runUntil(this::isQuiet, LIMIT), "the daemons do not come to rest");
     Map<String, Set<String>> servingNodes = new TreeMap<>();
     services.forEach((service, primitives) -> servingNodes.put(service, servingNodes(primitives)));
     return new FaultOutcome(
         servingNodes, disturbed, new TreeSet<>(cluster.powerSwitch.fencedNodes));
+  }
+
+  /** A check may fail long after its fault, while the service still counts as available. */
+  private Duration timeForChecks() {
+    return CheckConfig.in(file.configuration())
+        .map(CheckConfig::startup)
+        .reduce(CHECK_ROUNDS, BinaryOperator.maxBy(Comparator.naturalOrder()));
   }
 
   /** In {@code explore}, scores are equal and starts end in the order of the nodes. */
@@ -189,6 +196,9 @@ final class DaemonTrial implements AutoCloseable {
   private void inject(Fault fault) {
     if (fault.kind() == Fault.Kind.HALT) {
       begin(Step.Kind.HALT_CHAIN, nodes.get(0).name, "");
+    } else if (fault.events().get(0) instanceof ChainEvent.NodeLags lags && lags.lag() == null) {
+      // Here, the heights follow from the blocks.
+      beginLag(lags);
     } else {
       fault.events().forEach(this::inject);
     }
@@ -220,6 +230,7 @@ final class DaemonTrial implements AutoCloseable {
     } else if (event instanceof ConfigurationChange.NodeAttributes standby) {
       begin(Step.Kind.STANDBY, standby.node(), "");
     } else if (event instanceof AgentEvent.ServiceDies dies) {
+      adoptTimingOfSpare(dies);
       begin(Step.Kind.KILL_INSTANCE, dies.node(), dies.resource());
     } else if (event instanceof AgentEvent.OperationFails fails) {
       cluster
@@ -259,9 +270,31 @@ final class DaemonTrial implements AutoCloseable {
             .filter(node -> stateOf(node, result.resource()).isActive())
             .findFirst()
             .orElseThrow();
-    Map<String, Runnable> pending = first.services.requests.beforeNextCheck;
-    pending.put(
-        result.resource(), () -> nodes.forEach(node -> breakCheck(node.services.requests, result)));
+    runAtNextCheck(
+        first,
+        result.resource(),
+        () -> nodes.forEach(node -> breakCheck(node.services.requests, result)));
+  }
+
+  /**
+   * The restart of a promoted signer races with the handover to its spare. In {@code explore}, the
+   * signer dies about halfway between two checks of the spare, and each operation takes a second.
+   */
+  private void adoptTimingOfSpare(AgentEvent.ServiceDies dies) {
+    SimulatedMachine host = cluster.machine(dies.node());
+    if (file.signer().isEmpty() || stateOf(host, dies.resource()) != State.PROMOTED) {
+      return;
+    }
+    // This includes the time of the demotion, for which a dead unit gets no call.
+    setCallTime(host, "stop", CALL_TIME.multipliedBy(2));
+    SimulatedMachine spare = nodes.stream().filter(node -> node != host).findFirst().orElseThrow();
+    runAtNextCheck(spare, dies.resource(), () -> {});
+    cluster.time.runFor(file.signer().orElseThrow().check().interval().dividedBy(2));
+  }
+
+  private void runAtNextCheck(SimulatedMachine node, String service, Runnable task) {
+    Map<String, Runnable> pending = node.services.requests.beforeNextCheck;
+    pending.put(service, task);
     assertTrue(cluster.time.runUntil(pending::isEmpty, REACTION_TIME), "the check does not run");
   }
 

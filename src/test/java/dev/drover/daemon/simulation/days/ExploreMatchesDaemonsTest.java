@@ -63,6 +63,7 @@ class ExploreMatchesDaemonsTest {
           "postgresql pair: (the network splits|monitor of db hangs on node2)",
           "postgresql-pair pair: (node2 enters standby|check db-lag of node-check fails on node1)",
           "haproxy pair: (node1 loses power|the network|check up of haproxy fails everywhere).*",
+          "no-lagging-backup pair: (pcmk1 receives no more blocks|peerservice falls behind.*)",
           "no-lagging-backup pair: (check height of peerservice stalls on.*|block-height.*)");
 
   private static final Pattern SELECTED =
@@ -92,9 +93,26 @@ class ExploreMatchesDaemonsTest {
   @MethodSource("clusters")
   void eachRowAgreesWithTheDaemons(ShippedCluster cluster, Topology topology)
       throws InputException {
-    Setup setup = topology.setup(cluster.file());
+    Setup setup = topology.setup(withShorterTimeouts(cluster.file()));
     String prefix = prefix(cluster, topology);
-    assertAgreement(setup, topology, fault -> SELECTED.matcher(prefix + fault.name()).matches());
+    Exploration exploration =
+        explore(setup.file(), topology, fault -> SELECTED.matcher(prefix + fault.name()).matches());
+    if (cluster == ShippedCluster.FAILOVER_RESERVE) {
+      // That policy leaves a service stopped, to keep a node free.
+      assertThat(exploration.result()).isEqualTo(Exploration.Result.INCOMPLETE);
+      assertThat(exploration.coverage().gaps())
+          .singleElement()
+          .asString()
+          .endsWith("reports, which did not serve before the first fault.");
+    } else {
+      assertThat(exploration.result()).isEqualTo(Exploration.Result.PASSED);
+    }
+    assertAgreement(setup, exploration);
+  }
+
+  /** An operation that hangs for a day would take the daemons too long, even in virtual time. */
+  private static GivenFile withShorterTimeouts(GivenFile file) throws InputException {
+    return file.withText(file.text().replace("timeout: 24h", "timeout: 5min"));
   }
 
   @Test
@@ -105,14 +123,13 @@ class ExploreMatchesDaemonsTest {
             shipped.text().replace("priority-fencing-delay: 15s", "fencing-enabled: false"));
     Set<Fault.Kind> losses =
         Set.of(Fault.Kind.POWER_LOSS, Fault.Kind.DAEMON_LOSS, Fault.Kind.SPLIT);
-    assertAgreement(
-        Topology.PAIR.setup(unfenced), Topology.PAIR, fault -> losses.contains(fault.kind()));
+    Exploration exploration =
+        explore(unfenced, Topology.PAIR, fault -> losses.contains(fault.kind()));
+    assertThat(exploration.result()).isEqualTo(Exploration.Result.PASSED);
+    assertAgreement(Topology.PAIR.setup(unfenced), exploration);
   }
 
-  private static void assertAgreement(Setup setup, Topology topology, Predicate<Fault> isSelected)
-      throws InputException {
-    Exploration exploration = explore(setup.file(), topology, isSelected);
-    assertThat(exploration.result()).isEqualTo(Exploration.Result.PASSED);
+  private static void assertAgreement(Setup setup, Exploration exploration) {
     assertThat(exploration.table().rows()).isNotEmpty();
     // The outcomes of a fencing race have a row each, and the daemons may have any of them.
     Map<List<Fault>, List<Row>> predictions = new LinkedHashMap<>();

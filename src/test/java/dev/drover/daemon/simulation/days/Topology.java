@@ -1,15 +1,20 @@
 package dev.drover.daemon.simulation.days;
 
+import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.Setup;
+import dev.drover.daemon.simulation.SimulatedCluster;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.model.status.NodeState;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /** The ways in which the machines of a shipped cluster file can vote. */
 enum Topology {
@@ -22,6 +27,9 @@ enum Topology {
 
   private static final String THIRD_DEVICE =
       "{primitive: fence-third, agent: \"stonith:fence_ipmilan\", parameters: {pcmk_host_list: third, ip: 192.0.2.203}}";
+
+  private static final int MAX_SEED = 50;
+  private static final Duration JOIN_TIME = Duration.ofSeconds(7);
 
   private final int members;
   final List<String> witnesses;
@@ -37,12 +45,43 @@ enum Topology {
   }
 
   Setup setup(GivenFile shipped) throws InputException {
+    GivenFile file = shipped.withText(resize(shipped));
+    boolean hasSeveralSpares =
+        members > 2
+            && file.configuration()
+                .allResources()
+                .anyMatch(each -> file.maxPromoted(each.id()) > 0);
+    return LongStream.rangeClosed(1, MAX_SEED)
+        .mapToObj(seed -> setup(seed, file))
+        .filter(setup -> !hasSeveralSpares || joinsInOrder(setup))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private Setup setup(long seed, GivenFile file) {
     return Setup.of(
-        1,
-        shipped.withText(resize(shipped)),
+        seed,
+        file,
         witnesses.isEmpty()
             ? Set.of(Setup.Feature.RETRYING_DEVICE)
             : Set.of(Setup.Feature.RETRYING_DEVICE, Setup.Feature.WITNESS));
+  }
+
+  /**
+   * Whether the nodes join in the order that {@code explore} assumes, which decides between equal
+   * spares.
+   */
+  private static boolean joinsInOrder(Setup setup) {
+    try (SimulatedCluster cluster = new SimulatedCluster(setup, line -> {})) {
+      cluster.boot();
+      cluster.time.runFor(JOIN_TIME);
+      return cluster.machines().stream()
+          .flatMap(machine -> machine.member().map(ClusterMember::activeLeader).stream())
+          .flatMap(leader -> leader.state().status().nodes().stream())
+          .map(NodeState::name)
+          .toList()
+          .equals(setup.nodeNames());
+    }
   }
 
   /** Adds or removes the third member, with its fencing device. */
