@@ -1,5 +1,7 @@
 package dev.drover.simulator.exploration;
 
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.SignerConfig;
 import dev.drover.simulator.chain.Chain;
 import dev.drover.simulator.cluster.SimulatedCheckRunner.ActiveCheck;
 import dev.drover.simulator.scenario.ChainEvent;
@@ -24,17 +26,18 @@ final class ChainFaults {
   private ChainFaults() {}
 
   /** Returns the faults of an idle cluster. */
-  static List<Fault> whileIdle(List<ActiveCheck> active) {
+  static List<Fault> whileIdle(List<ActiveCheck> active, Configuration configuration) {
+    List<List<ActiveCheck>> heights = findHeights(active, configuration);
     Set<Fault> faults = new LinkedHashSet<>();
     for (ActiveCheck each : active) {
       Chain chain = each.chain();
       if (chain == null) {
         continue;
       }
-      faults.add(chain.isHalted() ? resumption(active) : halt(active));
+      faults.add(chain.isHalted() ? resumption(heights) : halt(heights));
       if (!chain.isHalted() && chain.lagOf(each.node()).equals(Optional.of(Duration.ZERO))) {
         faults.add(lag(each.node()));
-        faults.add(lossOfBlocks(each.node(), active));
+        faults.add(lossOfBlocks(each.node(), heights));
       }
     }
     return List.copyOf(faults);
@@ -57,21 +60,21 @@ final class ChainFaults {
         .toList();
   }
 
-  private static Fault halt(List<ActiveCheck> active) {
-    return withHeights(HALT, active, heights -> CheckFaults.continueValues(heights, 0));
+  private static Fault halt(List<List<ActiveCheck>> sources) {
+    return withHeights(HALT, sources, heights -> CheckFaults.continueValues(heights, 0));
   }
 
-  private static Fault resumption(List<ActiveCheck> active) {
+  private static Fault resumption(List<List<ActiveCheck>> sources) {
     return withHeights(
         Fault.of(Fault.Kind.RETURN, new ChainEvent.Resumes()),
-        active,
+        sources,
         heights -> CheckFaults.continueValues(heights, CheckFaults.RISE_PER_MINUTE));
   }
 
-  private static Fault lossOfBlocks(String node, List<ActiveCheck> active) {
+  private static Fault lossOfBlocks(String node, List<List<ActiveCheck>> sources) {
     return withHeights(
         Fault.of(Fault.Kind.CHECK_FAILURE, new ChainEvent.NodeLags(node, null)),
-        active,
+        sources,
         heights -> stopOn(node, heights));
   }
 
@@ -89,26 +92,32 @@ final class ChainFaults {
   }
 
   /**
-   * Adds what a fault does to heights: the other rising values of the services that read a block
-   * time.
-   *
-   * @param effect returns the events for checks that have the same source
+   * Returns the checks of heights, grouped by their source. A height is any other rising value of a
+   * signer, or of a service that reads a block time.
    */
+  private static List<List<ActiveCheck>> findHeights(
+      List<ActiveCheck> active, Configuration configuration) {
+    List<String> services =
+        Stream.concat(
+                SignerConfig.in(configuration).stream().map(SignerConfig::resource),
+                active.stream()
+                    .filter(each -> each.check().readsBlockTime())
+                    .map(ActiveCheck::service))
+            .toList();
+    return active.stream()
+        .filter(
+            each -> services.contains(each.service()) && CheckFaults.needsRisingValue(each.check()))
+        .map(each -> CheckFaults.withSameSource(each, active))
+        .toList();
+  }
+
+  /** Adds the effect of a fault on the heights of each source. */
   private static Fault withHeights(
       Fault fault,
-      List<ActiveCheck> active,
+      List<List<ActiveCheck>> sources,
       Function<List<ActiveCheck>, List<ScenarioEvent>> effect) {
-    List<String> followers =
-        active.stream()
-            .filter(each -> each.check().readsBlockTime())
-            .map(ActiveCheck::service)
-            .toList();
     Set<ScenarioEvent> events = new LinkedHashSet<>(fault.events());
-    for (ActiveCheck each : active) {
-      if (followers.contains(each.service()) && CheckFaults.needsRisingValue(each.check())) {
-        events.addAll(effect.apply(CheckFaults.withSameSource(each, active)));
-      }
-    }
+    sources.stream().map(effect).forEach(events::addAll);
     return Fault.of(fault.kind(), fault.name(), List.copyOf(events));
   }
 

@@ -1,5 +1,6 @@
 package dev.drover.simulator.exploration;
 
+import dev.drover.model.config.CheckConfig;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.cluster.DetectionDelay;
@@ -29,11 +30,12 @@ record EndState(
 
   static EndState of(ScenarioSimulator simulator, FaultSequence faults, StepReport last) {
     boolean isSlow = faults.kinds().contains(Fault.Kind.SLOW_PROGRESS);
-    // Nothing is wrong with a service whose value has stopped everywhere.
+    boolean isHalted = faults.kinds().contains(Fault.Kind.HALT);
     boolean hasSickChecks = faults.kinds().contains(Fault.Kind.CHECK_FAILURE);
     return new EndState(
         simulator.activeChecks().stream()
-            .filter(check -> hasSickChecks && check.isUnhealthy() && !check.isAboutNode())
+            .filter(check -> check.isUnhealthy() && !check.isAboutNode())
+            .filter(check -> hasSickChecks || (isHalted && !toleratesHalt(check, last)))
             .toList(),
         simulator.pairWait().orElse(null),
         simulator.takeIgnoredPairObstacles(),
@@ -44,5 +46,11 @@ record EndState(
                 || faults.kinds().contains(Fault.Kind.NETWORK_LOSS)
             ? DetectionDelay.of(last.configuration(), last.endTime())
             : Duration.ZERO);
+  }
+
+  /** A value that has stopped everywhere is no failure, if the nodes can compare it. */
+  private static boolean toleratesHalt(ActiveCheck active, StepReport last) {
+    String attribute = active.check().attribute();
+    return attribute != null && CheckConfig.isShared(attribute, last.configuration());
   }
 }

@@ -137,7 +137,7 @@ public final class FaultCatalogue {
       }
     }
     faults.addAll(CheckFaults.of(simulator.activeChecks()));
-    faults.addAll(ChainFaults.whileIdle(simulator.activeChecks()));
+    faults.addAll(ChainFaults.whileIdle(simulator.activeChecks(), configuration));
     connectivities.forEach(each -> faults.addAll(each.faults(machines)));
     if (earlier.faults().isEmpty()) {
       faults.addAll(SlowProgress.faults(simulator.activeChecks(), machines));

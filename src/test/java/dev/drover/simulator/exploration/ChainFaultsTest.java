@@ -79,7 +79,7 @@ class ChainFaultsTest {
     "b receives no more blocks, 'attribute: height,', UNAFFECTED",
     "the chain halts, 'attribute: height,', UNAFFECTED",
     // Without an attribute, the nodes cannot tell a halt from a stall.
-    "the chain halts, '', RESTARTS"
+    "the chain halts, '', KEEPS_FAILING"
   })
   void heightStopsWithTheBlocks(String fault, String attribute, Effect.Kind expected)
       throws InputException {
@@ -92,6 +92,18 @@ class ChainFaultsTest {
     assertThat(explore(start, each -> each.name().equals(fault)).table().rows())
         .extracting(row -> row.effects().get(0).kind())
         .containsExactly(expected);
+  }
+
+  @Test
+  void heightOfASignerStopsWithTheBlocksOfItsFollower() throws InputException {
+    String check = "checks: {height: {command: height, advances-within: 30s}}";
+    StartingPoint start =
+        start(Form.FOLLOWERS.file(5, 10).replace("operations: {monitor: 10s}", check));
+
+    assertThat(
+            explore(start, each -> each.name().equals("a receives no more blocks")).table().rows())
+        .extracting(row -> row.effects().get(0).kind())
+        .containsExactly(Effect.Kind.KEEPS_FAILING);
   }
 
   @Test
