@@ -30,11 +30,10 @@
 "An instance whose promotion has failed twice leaves the role to a healthy one, even if it is pinned there":
   fires:
     given:
-      - RunningInstance: ["db:0", n1, false]
-      - Resource: {id: "db:0", failCountName: db}
+      - Resource: {id: "db:0", kind: PRIMITIVE, promotable: true, failCountName: db}
       - CurrentFailCount: [db, n1, 2]
       - NodeAttribute: [n1, "fail-count-db#promote_0", "2"]
     concludes: [{LimitedReadiness: ["db:0", n1, CANNOT_BE_PROMOTED, failed promotions]}]
   silent:
     - changed: {NodeAttribute: {value: "1"}}
-    - changed: {RunningInstance: {holdsRole: true}}
+    - with: {RunningInstance: ["db:0", n1, true]}

@@ -62,6 +62,7 @@ class ExploreMatchesDaemonsTest {
           "role-commands three-members: pcmk1 enters standby",
           "postgresql pair: (the network splits|monitor of db hangs on node2)",
           "postgresql-pair pair: (node2 enters standby|check db-lag of node-check fails on node1)",
+          "postgresql-pair pair: move to node2.*",
           "haproxy pair: (node1 loses power|the network|check up of haproxy fails everywhere).*",
           "no-lagging-backup pair: (pcmk1 receives no more blocks|peerservice falls behind.*)",
           "no-lagging-backup pair: (check height of peerservice stalls on.*|block-height.*)");
