@@ -85,6 +85,15 @@ public final class ObservedChain {
         .anyMatch(report -> report.since.isBefore(earliest));
   }
 
+  /** Whether a node reports a newer block than before. If it reported none, any node counts. */
+  public boolean hasAdvancedSince(ObservedChain before, String node) {
+    Report own = before.reports.get(node);
+    Optional<Report> earlier = own == null ? before.findNewest() : Optional.of(own);
+    Optional<Report> present = own == null ? findNewest() : Optional.ofNullable(reports.get(node));
+    Instant known = earlier.map(Report::block).orElse(Instant.MIN);
+    return present.filter(report -> report.block.isAfter(known)).isPresent();
+  }
+
   private Optional<Report> findNewest() {
     return reports.values().stream()
         .max(

@@ -8,6 +8,7 @@ import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.readiness.LiveCluster;
 import dev.drover.daemon.readiness.LiveClusterReader;
 import dev.drover.daemon.readiness.OutagePredictor;
+import dev.drover.daemon.switchover.LateBlock;
 import dev.drover.daemon.switchover.SwitchoverPlanner;
 import dev.drover.daemon.switchover.SwitchoverPlanner.Accepted;
 import dev.drover.daemon.switchover.SwitchoverPlanner.Rejected;
@@ -17,8 +18,6 @@ import dev.drover.protocol.Capability;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.protocol.OperatorRequest.ShowSwitchover;
-import dev.drover.simulator.chain.ChainSource;
-import dev.drover.simulator.chain.ObservedChain;
 import dev.drover.state.ConfigurationOverride;
 import java.time.Duration;
 import java.time.Instant;
@@ -103,7 +102,10 @@ public final class SwitchoverHandler {
 
   /** Waits for a block that is late, so that no signer is stopped at the beginning of a halt. */
   private void whenChainAdvances(Accepted accepted, LeaderCommandContext request, Runnable then) {
-    if (!isBlockLate(accepted, request)) {
+    ClusterState state = request.leader().clusterController().state();
+    List<LateBlock> late =
+        LateBlock.findAll(accepted.handovers(), state, context.clock().instant());
+    if (!isAwaited(late, request)) {
       then.run();
       return;
     }
@@ -111,10 +113,9 @@ public final class SwitchoverHandler {
     NodeEventLoop loop = context.loop();
     loop.whenComplete(
         loop.waitUntil(
-            () ->
-                !isBlockLate(accepted, request) || context.monotonicClock().instant().isAfter(end)),
+            () -> !isAwaited(late, request) || context.monotonicClock().instant().isAfter(end)),
         ignored -> {
-          if (isBlockLate(accepted, request)) {
+          if (isAwaited(late, request)) {
             request.reject(
                 "nothing was changed: the chain seems to be halted, or the target does not follow it: no new block has arrived for %d s%nhint: try again when it advances"
                     .formatted(MAX_BLOCK_WAIT.toSeconds()));
@@ -125,18 +126,10 @@ public final class SwitchoverHandler {
   }
 
   /** A former leader receives no reports, and rejects the switchover for that reason. */
-  private boolean isBlockLate(Accepted accepted, LeaderCommandContext request) {
+  private boolean isAwaited(List<LateBlock> blocks, LeaderCommandContext request) {
     ClusterState state = request.leader().clusterController().state();
     return finisher.isLeading(request.leader())
-        && accepted.handovers().stream()
-            .anyMatch(
-                wait ->
-                    ChainSource.ofSigner(wait.resource(), state.configuration()).stream()
-                        .map(
-                            source ->
-                                new ObservedChain(
-                                    source, state.status(), context.clock().instant()))
-                        .anyMatch(chain -> chain.isBlockLate(wait.node())));
+        && !blocks.stream().allMatch(block -> block.hasArrived(state, context.clock().instant()));
   }
 
   private void carryOut(

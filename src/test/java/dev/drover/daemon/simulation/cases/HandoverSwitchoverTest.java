@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,6 +159,48 @@ class HandoverSwitchoverTest {
         cluster.runFor(Duration.ofSeconds(30));
       }
       assertThat(reject(cluster, "Peer", TIMEOUT)).contains(backup + " needs up to");
+    }
+  }
+
+  /** Its check restarts such a follower, which then reports its old block anew. */
+  @ParameterizedTest
+  @CsvSource({
+    "peer-and-citizen, peerservice, , 25",
+    "peer-and-citizen, peerservice, stop, 0",
+    "peer-and-citizen, peerservice, start, 3",
+    "role-commands, validator, , 25"
+  })
+  void restartOfAStalledFollowerIsNoNewBlock(
+      String form, String signer, @Nullable String awaitedCall, int seconds) throws IOException {
+    try (ScriptedCluster cluster = start(form, false)) {
+      List<String> before = signingNodes(cluster);
+      String backup = backupOf(cluster);
+      cluster.begin(Kind.LAG, backup);
+      if (awaitedCall != null) {
+        long calls = cluster.countCalls(awaitedCall);
+        cluster.await("the follower restarts", () -> cluster.countCalls(awaitedCall) > calls);
+      }
+      cluster.runFor(Duration.ofSeconds(seconds));
+
+      CommandResponse response =
+          send(cluster, new BeginSwitchover(signer, backup, TIMEOUT, false, false));
+
+      assertThat(response.exitCode()).as(response.text()).isEqualTo(CommandResponse.REJECTED);
+      cluster.runFor(Duration.ofSeconds(5));
+      assertThat(signingNodes(cluster)).isEqualTo(before);
+    }
+  }
+
+  @Test
+  void switchoverBeginsWhenTheLateBlockArrives() throws IOException {
+    try (ScriptedCluster cluster = start("peer-and-citizen", false)) {
+      String backup = backupOf(cluster);
+      Runnable resume = cluster.begin(Kind.HALT_CHAIN, backup);
+      cluster.runFor(Duration.ofSeconds(15));
+      cluster.simulation.time.after(Duration.ofSeconds(5), resume);
+
+      assertThat(awaitEnd(cluster, begin(cluster, "Peer"))).endsWith("is complete");
+      assertThat(signingNodes(cluster)).containsExactly(backup);
     }
   }
 

@@ -89,6 +89,8 @@ class OrdinaryDaysTest {
         "drbd:split+6+switch-5s",
         // The signer is moved to a node whose follower cannot start.
         "validator-pair:bystander-cannot-start+3+move",
+        // The follower fails while a switchover waits for its next block.
+        "witnessed-pair:lagging-backup+24+switchover-to-broken-backup",
         // The only voter loses its own network.
         "haproxy:full-disk-active+24+switch-20s"
       })
