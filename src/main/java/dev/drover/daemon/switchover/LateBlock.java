@@ -36,7 +36,6 @@ public final class LateBlock {
 
   /** It is not enough that nothing is late any more: a follower that fails withdraws its report. */
   public boolean hasArrived(ClusterState state, Instant now) {
-    ObservedChain chain = new ObservedChain(source, state.status(), now);
-    return chain.hasAdvancedSince(before, target) && !chain.isBlockLate(target);
+    return new ObservedChain(source, state.status(), now).hasAdvancedSince(before, target);
   }
 }

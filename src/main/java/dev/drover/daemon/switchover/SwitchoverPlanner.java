@@ -212,9 +212,7 @@ public final class SwitchoverPlanner {
     }
     List<HandoverWait> handovers = findNewHandovers(service.decision(), first.decision());
     Optional<String> tooLong =
-        handovers.stream()
-            .flatMap(wait -> findObstacleToHandover(wait, request.timeout()).stream())
-            .findFirst();
+        findObstacleToHandovers(handovers, request.timeout(), cluster.state(), now);
     if (tooLong.isPresent()) {
       return new Rejected(tooLong.get());
     }
@@ -290,8 +288,16 @@ public final class SwitchoverPlanner {
   }
 
   /** Returns why a signer would be stopped in vain, because the switchover ends before its wait. */
-  private Optional<String> findObstacleToHandover(HandoverWait wait, Duration timeout) {
-    HandoverForecast forecast = HandoverForecast.of(wait.resource(), cluster.state(), now);
+  public static Optional<String> findObstacleToHandovers(
+      List<HandoverWait> handovers, Duration timeout, ClusterState state, Instant now) {
+    return handovers.stream()
+        .flatMap(wait -> findObstacleToHandover(wait, timeout, state, now).stream())
+        .findFirst();
+  }
+
+  private static Optional<String> findObstacleToHandover(
+      HandoverWait wait, Duration timeout, ClusterState state, Instant now) {
+    HandoverForecast forecast = HandoverForecast.of(wait.resource(), state, now);
     Optional<String> obstacle = forecast.findObstacle(wait.node());
     if (obstacle.isPresent()) {
       return Optional.of(

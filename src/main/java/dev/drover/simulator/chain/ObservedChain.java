@@ -85,13 +85,14 @@ public final class ObservedChain {
         .anyMatch(report -> report.since.isBefore(earliest));
   }
 
-  /** Whether a node reports a newer block than before. If it reported none, any node counts. */
+  /** Whether the chain has a newer block than before, and so has a node that had reported one. */
   public boolean hasAdvancedSince(ObservedChain before, String node) {
-    Report own = before.reports.get(node);
-    Optional<Report> earlier = own == null ? before.findNewest() : Optional.of(own);
-    Optional<Report> present = own == null ? findNewest() : Optional.ofNullable(reports.get(node));
-    Instant known = earlier.map(Report::block).orElse(Instant.MIN);
-    return present.filter(report -> report.block.isAfter(known)).isPresent();
+    return isNewer(findNewest().orElse(null), before.findNewest().orElse(null))
+        && isNewer(reports.get(node), before.reports.get(node));
+  }
+
+  private static boolean isNewer(@Nullable Report present, @Nullable Report earlier) {
+    return earlier == null || (present != null && present.block.isAfter(earlier.block));
   }
 
   private Optional<Report> findNewest() {

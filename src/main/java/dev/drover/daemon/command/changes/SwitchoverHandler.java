@@ -105,7 +105,7 @@ public final class SwitchoverHandler {
     ClusterState state = request.leader().clusterController().state();
     List<LateBlock> late =
         LateBlock.findAll(accepted.handovers(), state, context.clock().instant());
-    if (!isAwaited(late, request)) {
+    if (!isAwaited(accepted, late, request)) {
       then.run();
       return;
     }
@@ -113,9 +113,11 @@ public final class SwitchoverHandler {
     NodeEventLoop loop = context.loop();
     loop.whenComplete(
         loop.waitUntil(
-            () -> !isAwaited(late, request) || context.monotonicClock().instant().isAfter(end)),
+            () ->
+                !isAwaited(accepted, late, request)
+                    || context.monotonicClock().instant().isAfter(end)),
         ignored -> {
-          if (isAwaited(late, request)) {
+          if (isAwaited(accepted, late, request)) {
             request.reject(
                 "nothing was changed: the chain seems to be halted, or the target does not follow it: no new block has arrived for %d s%nhint: try again when it advances"
                     .formatted(MAX_BLOCK_WAIT.toSeconds()));
@@ -126,10 +128,14 @@ public final class SwitchoverHandler {
   }
 
   /** A former leader receives no reports, and rejects the switchover for that reason. */
-  private boolean isAwaited(List<LateBlock> blocks, LeaderCommandContext request) {
+  private boolean isAwaited(
+      Accepted accepted, List<LateBlock> blocks, LeaderCommandContext request) {
     ClusterState state = request.leader().clusterController().state();
-    return finisher.isLeading(request.leader())
-        && !blocks.stream().allMatch(block -> block.hasArrived(state, context.clock().instant()));
+    Instant now = context.clock().instant();
+    boolean isAdvancing =
+        blocks.stream().allMatch(block -> block.hasArrived(state, now))
+            && LateBlock.findAll(accepted.handovers(), state, now).isEmpty();
+    return finisher.isLeading(request.leader()) && !isAdvancing;
   }
 
   private void carryOut(
@@ -141,7 +147,7 @@ public final class SwitchoverHandler {
       request.respond(JsonResponse.of(accepted.report()));
       return;
     }
-    Optional<String> obstacle = findNewObstacle(accepted, before, request);
+    Optional<String> obstacle = findNewObstacle(command, accepted, before, request);
     if (obstacle.isPresent()) {
       request.reject("nothing was changed: " + obstacle.get());
       return;
@@ -153,9 +159,12 @@ public final class SwitchoverHandler {
             request.respond(response.succeeded() ? JsonResponse.of(accepted.report()) : response));
   }
 
-  /** Returns what has happened during the simulation that makes its result invalid. */
+  /** Returns what has happened since the simulation began that makes its result invalid. */
   private Optional<String> findNewObstacle(
-      Accepted accepted, List<ConfigurationOverride> before, LeaderCommandContext request) {
+      BeginSwitchover command,
+      Accepted accepted,
+      List<ConfigurationOverride> before,
+      LeaderCommandContext request) {
     if (!finisher.isLeading(request.leader())) {
       return Optional.of("the leader has changed meanwhile\nhint: run the command again");
     }
@@ -164,8 +173,13 @@ public final class SwitchoverHandler {
       return Optional.of(
           "another command has moved or banned a resource meanwhile\nhint: run the command again");
     }
+    ClusterState state = request.leader().clusterController().state();
     return finisher
         .createJudge(request.leader())
-        .findObstacleToBegin(accepted.report().id(), accepted.overrides());
+        .findObstacleToBegin(accepted.report().id(), accepted.overrides())
+        .or(
+            () ->
+                SwitchoverPlanner.findObstacleToHandovers(
+                    accepted.handovers(), command.timeout(), state, context.clock().instant()));
   }
 }

@@ -192,6 +192,16 @@ class HandoverSwitchoverTest {
   }
 
   @Test
+  void lateBlockShowsThatTheTimeoutIsTooShort() throws IOException {
+    try (ScriptedCluster cluster = start("peer-and-citizen", false)) {
+      cluster.begin(Kind.LAG, backupOf(cluster), "13");
+      cluster.runFor(Duration.ofSeconds(15));
+
+      assertThat(reject(cluster, "Peer", Duration.ofSeconds(25))).contains("raise `--timeout`");
+    }
+  }
+
+  @Test
   void switchoverBeginsWhenTheLateBlockArrives() throws IOException {
     try (ScriptedCluster cluster = start("peer-and-citizen", false)) {
       String backup = backupOf(cluster);
