@@ -13,6 +13,7 @@ import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
+import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ record ExpectedPairWait(StepReport step, PartitionView view, String partner) {
     String partner = members.get(1 - members.indexOf(view.members().get(0)));
     boolean needsNoFencing =
         view.state().status().quorate()
+            && hasReach(view.members().get(0), steps)
             && SafeToRunTwice.permitsTakeover(view.state().configuration());
     return needsNoFencing || isKnownToBeOff(partner, scenario, steps)
         ? Optional.empty()
@@ -61,6 +63,20 @@ record ExpectedPairWait(StepReport step, PartitionView view, String partner) {
       problems.add("does not explain the wait for " + partner);
     }
     return problems;
+  }
+
+  private static boolean hasReach(String node, List<StepReport> steps) {
+    boolean hasReach = true;
+    for (StepReport step : steps) {
+      for (var applied : step.appliedEvents()) {
+        if (applied.event() instanceof ScenarioEvent.NetworkSplits split) {
+          hasReach = !split.withoutReach().contains(node);
+        } else if (applied.event() instanceof ScenarioEvent.NetworkHeals) {
+          hasReach = true;
+        }
+      }
+    }
+    return hasReach;
   }
 
   private static boolean isKnownToBeOff(String node, Scenario scenario, List<StepReport> steps) {

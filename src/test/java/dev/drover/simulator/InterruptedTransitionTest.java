@@ -46,6 +46,7 @@ class InterruptedTransitionTest {
   private static final Set<Path> ALWAYS_INCLUDED =
       Set.of(
           Path.of("scenarios/fencing/survivor-restarts-in-place.yaml"),
+          Path.of("scenarios/haproxy/haproxy-pulled-cable.yaml"),
           Path.of("scenarios/haproxy/haproxy-split.yaml"),
           Path.of("scenarios/quorum/pair-while-fencing-fails.yaml"),
           Path.of("scenarios/quorum/pair-with-storage-fencing.yaml"),
