@@ -193,12 +193,7 @@ class LogRecoveryTest {
             "a",
             "b",
             "c")) {
-      String leader = cluster.awaitLeader();
-      String follower = leader.equals("a") ? "b" : "a";
-      cluster.network().dropReplicationTo(follower);
-      cluster.waitUntil(
-          "the follower works for the leader",
-          () -> cluster.isLogged("` is the leader and is reachable, but its log has not arrived"));
+      String follower = cutReplicationToFollower(cluster);
       long monitored = cluster.agentCalls().stream().filter("monitor web a"::equals).count();
       cluster.waitUntil(
           "web is still monitored",
@@ -218,5 +213,26 @@ class LogRecoveryTest {
       assertEquals(List.of(), cluster.fencedNodes());
       assertEquals(List.of(), cluster.unexpectedErrors());
     }
+  }
+
+  /**
+   * Returns a follower that has noticed the cut. A member that receives nothing can still send, and
+   * so can win an election after a pause of the machine. The cut then needs another follower.
+   */
+  private static String cutReplicationToFollower(TestCluster cluster) throws Exception {
+    String notice = "` is the leader and is reachable, but its log has not arrived";
+    List<String> members =
+        cluster.awaitLeader().equals("a") ? List.of("b", "a") : List.of("a", "b");
+    for (String member : members) {
+      cluster.network().dropReplicationTo(member);
+      cluster.waitUntil(
+          "the follower works for the leader",
+          () -> cluster.isLogged(notice) || cluster.leader().equals(member));
+      if (cluster.isLogged(notice)) {
+        return member;
+      }
+    }
+    throw new AssertionError(
+        "each member that was cut off has become the leader\n" + cluster.log());
   }
 }
