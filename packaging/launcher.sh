@@ -156,6 +156,8 @@ choose_daemon_collector() {
   # The facts of a decision outlive several collections, so a larger heap hardly makes these cheaper. With its default goal for
   # their share of the time, G1 would nevertheless grow the heap to its limit
   collector="$collector -XX:GCTimeRatio=1"
+  # So the facts move to the old generation at once, instead of being copied by each collection. A small young one then suffices
+  collector="$collector -XX:MaxTenuringThreshold=0 -XX:MaxNewSize=16m"
 }
 
 # whether an argument is a cluster file or a CIB with so many primitives that its exploration takes minutes. Pipes are not read

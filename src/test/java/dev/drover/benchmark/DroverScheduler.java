@@ -31,6 +31,8 @@ final class DroverScheduler implements MeasuredScheduler {
           "-XX:-G1UseAdaptiveIHOP",
           "-XX:InitiatingHeapOccupancyPercent=75",
           "-XX:GCTimeRatio=1",
+          "-XX:MaxTenuringThreshold=0",
+          "-XX:MaxNewSize=16m",
           "-Xms48m",
           "-XX:MetaspaceSize=128m",
           "-XX:ReservedCodeCacheSize=32m",
