@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
 import org.drools.base.InitialFact;
 import org.drools.core.common.InternalFactHandle;
@@ -25,6 +26,7 @@ import org.drools.core.reteoo.ObjectTypeNode;
 import org.drools.core.reteoo.SingleObjectSinkAdapter;
 import org.jspecify.annotations.Nullable;
 import org.kie.api.KieBase;
+import org.kie.api.runtime.KieSession;
 
 /**
  * Withholds facts from rules that cannot match yet.
@@ -36,14 +38,17 @@ import org.kie.api.KieBase;
  * network, so it applies to any rule, whoever inserts or concludes the facts.
  */
 final class DeferredPropagation {
-  /** The memory of the session whose rules are running in this thread. */
-  private static final ThreadLocal<SessionMemory> CURRENT = new ThreadLocal<>();
-
   /** The nodes through which the facts of a pattern enter the joins of rules. */
   private record Input(int number, ObjectSink node, Pattern pattern) {}
 
   /** One alternative of a rule, with all its inputs, and the number of its required patterns. */
   private record Branch(int number, List<Input> inputs, int requiredPatterns) {}
+
+  /**
+   * The memory of each session whose rules are running. Each fact looks it up many times, and with
+   * the quick compiler of Java 17, a thread-local variable would take much longer.
+   */
+  private final Map<Object, SessionMemory> runningSessions = new ConcurrentHashMap<>();
 
   private final List<Pattern> patterns = new ArrayList<>();
   private final Map<Object, Input> inputs = new IdentityHashMap<>();
@@ -161,7 +166,7 @@ final class DeferredPropagation {
     @Override
     public void propagateAssertObject(
         InternalFactHandle fact, PropagationContext context, ReteEvaluator session) {
-      Objects.requireNonNull(CURRENT.get()).add(this, fact, context, session);
+      Objects.requireNonNull(runningSessions.get(session)).add(this, fact, context, session);
       furtherTests.propagateAssertObject(fact, context, session);
     }
 
@@ -203,12 +208,12 @@ final class DeferredPropagation {
     }
 
     /** Runs rules of the session. Drools propagates facts only then. */
-    int run(IntSupplier rules) {
-      CURRENT.set(this);
+    int run(KieSession session, IntSupplier rules) {
+      runningSessions.put(session, this);
       try {
         return rules.getAsInt();
       } finally {
-        CURRENT.remove();
+        runningSessions.remove(session);
       }
     }
 

@@ -139,7 +139,7 @@ public final class RuleSession implements AutoCloseable {
   private int fireAllRules(int limit) {
     RUNNING_SESSIONS.put(Thread.currentThread(), this);
     try {
-      return withheldFacts.run(() -> session.fireAllRules(this::acceptMatch, limit));
+      return withheldFacts.run(session, () -> session.fireAllRules(this::acceptMatch, limit));
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError error) {
       RuleFailure failure = RuleFailure.of(error, session, lastMatch);
       InvalidRulesException explained =

@@ -121,10 +121,10 @@ final class SafetyChecks {
     Map<String, Map<String, Role>> running = stateChange.runningServices();
     Set<String> services = new LinkedHashSet<>();
     running.values().forEach(onMachine -> services.addAll(onMachine.keySet()));
-    services.removeIf(service -> !ServiceNames.isSingleInstance(step.configuration(), service));
     for (String service : services) {
       Map<String, Role> roles = SimulatedMachines.rolesByMachine(running, service);
       if (roles.size() > 1
+          && ServiceNames.isSingleInstance(step.configuration(), service)
           && roles.size() > SimulatedMachines.rolesByMachine(servicesBefore, service).size()) {
         String text =
             "after " + stateChange.cause() + " " + SimulatedMachines.describe(service, roles);

@@ -172,7 +172,12 @@ public record NodeState(
 
   /** Finds the history of a resource. */
   public Optional<ResourceHistory> findHistory(String resource) {
-    return history.stream().filter(each -> each.resource().equals(resource)).findFirst();
+    for (ResourceHistory each : history) {
+      if (each.resource().equals(resource)) {
+        return Optional.of(each);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns whether the node left the cluster while services kept running. */

@@ -43,6 +43,10 @@ public record ResourceHistory(
   /** The attribute with the node on which the cluster ran the unit when it also started here. */
   public static final String COPY_OF = "copy-of";
 
+  private static final Comparator<OperationRecord> EARLIEST_FIRST =
+      Comparator.comparing((OperationRecord each) -> each.runningTask() != null)
+          .thenComparingInt(OperationRecord::callId);
+
   /** Returns the name of the configured primitive. */
   public String primitive() {
     return InstanceName.primitiveOf(resource);
@@ -55,12 +59,15 @@ public record ResourceHistory(
 
   /** Returns the running operation, or else the last one whose agent ran. */
   public Optional<OperationRecord> latestOperation() {
-    return operations.stream()
-        .filter(each -> each.operation() != Task.NOTIFY)
-        .filter(each -> each.status() != OperationResult.NOT_INSTALLED)
-        .max(
-            Comparator.comparing((OperationRecord each) -> each.runningTask() != null)
-                .thenComparingInt(OperationRecord::callId));
+    OperationRecord latest = null;
+    for (OperationRecord each : operations) {
+      if (each.operation() != Task.NOTIFY
+          && each.status() != OperationResult.NOT_INSTALLED
+          && (latest == null || EARLIEST_FIRST.compare(each, latest) > 0)) {
+        latest = each;
+      }
+    }
+    return Optional.ofNullable(latest);
   }
 
   /** Returns false if the resource was last stopped, or was found stopped without a failure. */
