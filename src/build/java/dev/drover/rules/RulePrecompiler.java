@@ -1,23 +1,28 @@
 package dev.drover.rules;
 
 import dev.drover.format.DurableFiles;
+import dev.drover.rules.PrecompiledRules.ModelClass;
 import dev.drover.rules.compiler.CompiledRules;
 import dev.drover.rules.compiler.PackagedOutlines;
 import dev.drover.rules.compiler.RuleCompiler;
 import dev.drover.rules.compiler.RuleParts;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.RuleFolder;
+import dev.drover.rules.source.StageNames;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -28,6 +33,8 @@ import org.kie.api.KieBase;
  * Compiles the rules directory into the jar during the build, and generates the methods of records.
  */
 public final class RulePrecompiler {
+  private record Compilation(List<String> stages, CompiledRules rules) {}
+
   private RulePrecompiler() {}
 
   /**
@@ -57,27 +64,32 @@ public final class RulePrecompiler {
     }
     Path generatedFolder = classes.resolve(RuleCompiler.DRL_PACKAGE.replace('.', '/'));
     DurableFiles.deleteWithoutSync(generatedFolder);
-    List<String> models = List.of();
-    Set<String> classNames = Set.of();
+    List<ModelClass> models = new ArrayList<>();
+    Set<String> preloadedClasses = new TreeSet<>();
     Map<String, List<String>> ruleNames = new TreeMap<>();
     Future<byte[]> outlines = null;
     if (folder != null) {
       outlines = inBackground(() -> PackagedOutlines.encode(folder));
-      CompiledRules compiled = compile(folder);
-      models = compiled.modelClasses();
-      classNames = compiled.classes().keySet();
-      rulesHash = models.isEmpty() ? "" : rulesHash;
-      if (!models.isEmpty()) {
+      RuleParts parts = new RuleParts(folder);
+      for (Compilation compilation : compile(parts)) {
+        CompiledRules compiled = compilation.rules;
+        compiled
+            .modelClasses()
+            .forEach(name -> models.add(new ModelClass(name, compilation.stages)));
         ruleNames.putAll(compiled.ruleNames());
-        new RuleParts(folder)
+        writeNewClasses(compiled, classes);
+        if (compilation.stages.stream().noneMatch(StageNames::onlyReports)) {
+          preloadedClasses.addAll(compiled.classes().keySet());
+        }
+      }
+      if (models.isEmpty()) {
+        rulesHash = "";
+        ruleNames.clear();
+      } else {
+        parts
             .declaredFacts()
             .values()
             .forEach(type -> ruleNames.put(RuleParts.hash(type), List.of()));
-      }
-      for (Map.Entry<String, byte[]> entry : compiled.classes().entrySet()) {
-        Path file = classes.resolve(entry.getKey().replace('.', '/') + ".class");
-        Files.createDirectories(file.getParent());
-        Files.write(file, entry.getValue());
       }
     }
     Files.createDirectories(listFile.getParent());
@@ -90,7 +102,7 @@ public final class RulePrecompiler {
       Files.write(outlineFile, outlines.get());
       Files.write(sourceFile, folder.toBytes());
     }
-    Files.writeString(classListFile, String.join("\n", classNames));
+    Files.writeString(classListFile, String.join("\n", preloadedClasses));
     Files.writeString(
         listFile,
         new PrecompiledRules(
@@ -106,15 +118,36 @@ public final class RulePrecompiler {
   }
 
   /**
-   * Compiles the rules. If they are invalid, the build continues without them, because tests and
-   * users get the same error with more detail.
+   * Compiles the stages of a decision together, and each other stage on its own, so that a command
+   * loads only what it needs. If the rules are invalid, the build continues without them, because
+   * tests and users get the same error with more detail.
    */
-  private static CompiledRules compile(RuleFolder folder) {
+  private static List<Compilation> compile(RuleParts parts) {
+    List<List<String>> groups = new ArrayList<>();
+    List<String> stages = parts.folder().stages();
+    groups.add(stages.stream().filter(stage -> !StageNames.onlyReports(stage)).toList());
+    stages.stream().filter(StageNames::onlyReports).map(List::of).forEach(groups::add);
     try {
-      return RuleCompiler.compile(folder);
+      return groups.stream()
+          .map(group -> new Compilation(group, RuleCompiler.compileStages(parts, group)))
+          .toList();
     } catch (InvalidRulesException problems) {
       System.err.println(problems.getMessage());
-      return CompiledRules.NONE;
+      return List.of();
+    }
+  }
+
+  /**
+   * Writes the classes that no earlier compilation has written. Drools names the class of a
+   * condition or conclusion after its code, so rules with the same code share it.
+   */
+  private static void writeNewClasses(CompiledRules compiled, Path classes) throws IOException {
+    for (Map.Entry<String, byte[]> entry : compiled.classes().entrySet()) {
+      Path file = classes.resolve(entry.getKey().replace('.', '/') + ".class");
+      if (!Files.exists(file)) {
+        Files.createDirectories(file.getParent());
+        Files.write(file, entry.getValue());
+      }
     }
   }
 

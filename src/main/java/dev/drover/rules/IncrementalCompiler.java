@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.drools.model.Rule;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,43 @@ final class IncrementalCompiler {
    * @param renamingNotices a message for each name of an earlier release that the rules use
    * @param compiledRules the names of the rules that had to be compiled
    */
-  record Result(RuleModels models, List<String> renamingNotices, List<String> compiledRules) {}
+  record Result(RuleModelLoader models, List<String> renamingNotices, List<String> compiledRules) {}
+
+  /**
+   * A rule of the directory.
+   *
+   * @param compiled null if the rule is precompiled
+   */
+  private record ListedRule(String name, String stage, @Nullable Rule compiled) {}
+
+  /** Combines the rules that were compiled here with precompiled ones, which it loads on demand. */
+  private static final class MixedRules implements RuleModelLoader {
+    private final List<ListedRule> rules;
+    private final @Nullable PrecompiledRules packaged;
+    private final ClassLoader factLoader;
+
+    MixedRules(
+        List<ListedRule> rules, @Nullable PrecompiledRules packaged, ClassLoader factLoader) {
+      this.rules = rules;
+      this.packaged = packaged;
+      this.factLoader = factLoader;
+    }
+
+    @Override
+    public RuleModels load(Predicate<String> stages) {
+      List<ListedRule> selected = rules.stream().filter(rule -> stages.test(rule.stage)).toList();
+      Map<String, Rule> precompiled =
+          packaged != null && selected.stream().anyMatch(rule -> rule.compiled == null)
+              ? RuleModels.precompiled(packaged, stages).byName()
+              : Map.of();
+      List<Rule> models = new ArrayList<>();
+      for (ListedRule rule : selected) {
+        Rule model = rule.compiled == null ? precompiled.get(rule.name) : rule.compiled;
+        models.add(Objects.requireNonNull(model, rule.name));
+      }
+      return new RuleModels(models, factLoader);
+    }
+  }
 
   private final RuleParts parts;
   private final Strictness strictness;
@@ -47,7 +84,7 @@ final class IncrementalCompiler {
   /** Finds the declared facts, which the rules of all compilations must share. */
   private final ClassLoader factLoader;
 
-  /** The rules of each part that is available, by its {@link #key}. */
+  /** The rules of each part that is not precompiled, by its {@link #key}. */
   private final Map<String, List<Rule>> rulesByKey = new HashMap<>();
 
   private IncrementalCompiler(
@@ -99,16 +136,14 @@ final class IncrementalCompiler {
         COMPILE_LOCK.unlock();
       }
     }
-    if (packaged != null && edited.size() < parts.all().size()) {
-      add(RuleModels.precompiled(packaged), precompiledNames);
-    }
     cached.forEach(this::add);
     add(compiled);
+    List<ListedRule> rules = listRules();
     // The lines in cached notices may have moved.
     boolean hasCachedNotices =
         cached.stream().anyMatch(entry -> !entry.renamingNotices().isEmpty());
     return new Result(
-        new RuleModels(selectRules(), factLoader),
+        new MixedRules(rules, packaged, factLoader),
         hasCachedNotices
             ? RuleCompiler.findRenamingNotices(parts, edited)
             : compiled.renamingNotices(),
@@ -151,29 +186,34 @@ final class IncrementalCompiler {
             (name, current) ->
                 classes.computeIfPresent(
                     name, (same, own) -> Arrays.equals(own, current) ? null : own));
-    add(
-        RuleModels.load(compiled.modelClasses(), new RuleClassLoader(classes, factLoader)),
-        compiled.ruleNames());
-  }
-
-  private void add(RuleModels models, Map<String, List<String>> ruleNames) {
-    Map<String, Rule> byName = new HashMap<>();
-    models.rules().forEach(rule -> byName.put(rule.getName(), rule));
-    ruleNames.forEach(
-        (key, names) ->
-            rulesByKey.putIfAbsent(
-                key,
-                names.stream()
-                    .map(name -> Objects.requireNonNull(byName.get(name), name))
-                    .toList()));
+    Map<String, Rule> byName =
+        RuleModels.load(compiled.modelClasses(), new RuleClassLoader(classes, factLoader)).byName();
+    compiled
+        .ruleNames()
+        .forEach(
+            (key, names) ->
+                rulesByKey.putIfAbsent(
+                    key,
+                    names.stream()
+                        .map(name -> Objects.requireNonNull(byName.get(name), name))
+                        .toList()));
   }
 
   /** Returns the rules in the order of their files. */
-  private List<Rule> selectRules() {
-    List<Rule> rules = new ArrayList<>();
-    parts.all().forEach(part -> rules.addAll(Objects.requireNonNull(rulesByKey.get(key(part)))));
+  private List<ListedRule> listRules() {
+    List<ListedRule> rules = new ArrayList<>();
+    for (Part part : parts.all()) {
+      String stage = part.file().stage();
+      List<String> names = precompiledNames.get(part.id());
+      if (names != null) {
+        names.forEach(name -> rules.add(new ListedRule(name, stage, null)));
+      } else {
+        Objects.requireNonNull(rulesByKey.get(key(part)))
+            .forEach(rule -> rules.add(new ListedRule(rule.getName(), stage, rule)));
+      }
+    }
     if (rules.size() > RuleCompiler.MAX_RULES
-        || rules.stream().map(Rule::getName).distinct().count() < rules.size()) {
+        || rules.stream().map(ListedRule::name).distinct().count() < rules.size()) {
       RuleCompiler.checkNames(parts.folder());
     }
     return rules;

@@ -10,7 +10,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,13 +23,25 @@ import org.jspecify.annotations.Nullable;
  *     the compiler and checks for rules, and the version of Drools
  * @param rulesHash the hash of the rule files; empty if the build had no rules
  * @param parts the encoded form of {@link #ruleNames}, which only edited rules need
- * @param modelClasses names of the classes that describe the rules
+ * @param models the classes that describe the rules, in the order of their stages
  */
 record PrecompiledRules(
-    String compatibilityHash, String rulesHash, String parts, List<String> modelClasses) {
+    String compatibilityHash, String rulesHash, String parts, List<ModelClass> models) {
+  /** A class that describes the rules of some stages. */
+  record ModelClass(String name, List<String> stages) {
+    private static ModelClass parse(String line) {
+      List<String> words = List.of(line.split(" ", -1));
+      return new ModelClass(words.get(0), words.subList(1, words.size()));
+    }
+
+    private String toLine() {
+      return name + " " + String.join(" ", stages);
+    }
+  }
+
   /**
    * The resource with the list. Its lines are the compatibility hash, the rules hash, the parts,
-   * and the name of each model class.
+   * and each model class with its stages.
    */
   static final String LIST_RESOURCE = "META-INF/drover/rules";
 
@@ -42,10 +56,21 @@ record PrecompiledRules(
       }
       List<String> lines = new String(list.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
       return new PrecompiledRules(
-          lines.get(0), lines.get(1), lines.get(2), lines.subList(3, lines.size()));
+          lines.get(0),
+          lines.get(1),
+          lines.get(2),
+          lines.stream().skip(3).map(ModelClass::parse).toList());
     } catch (IOException unreadable) {
       return null;
     }
+  }
+
+  /** Returns the names of the classes that describe rules of these stages. */
+  List<String> modelClasses(Predicate<String> stages) {
+    return models.stream()
+        .filter(model -> model.stages.stream().anyMatch(stages))
+        .map(ModelClass::name)
+        .toList();
   }
 
   /** Compares the texts, which a new process does much faster than it computes their hash. */
@@ -87,7 +112,8 @@ record PrecompiledRules(
   }
 
   String toText() {
-    return String.join("\n", compatibilityHash, rulesHash, parts, String.join("\n", modelClasses))
-        + "\n";
+    return Stream.concat(
+            Stream.of(compatibilityHash, rulesHash, parts), models.stream().map(ModelClass::toLine))
+        .collect(Collectors.joining("\n", "", "\n"));
   }
 }

@@ -6,9 +6,9 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Loads the classes of the packaged rules in the background. Each rule consists of several small
- * classes, and loading them takes most of the time until the rules are ready. A second processor
- * core can share that work.
+ * Loads the classes of the packaged rules that decide in the background. Each rule consists of
+ * several small classes, and loading them takes most of the time until the rules are ready. A
+ * second processor core can share that work.
  */
 public final class RuleClassPreloader {
   /** The resource with the names of the classes, one on each line. */

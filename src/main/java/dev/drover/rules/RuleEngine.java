@@ -57,13 +57,13 @@ public final class RuleEngine {
 
   /** What the engines for decisions and for checks share. */
   private record Loaded(
-      RuleModels models,
+      RuleModelLoader models,
       @Nullable RuleCoverage coverage,
       RuleFolder folder,
       List<String> renamingNotices,
       boolean isPackaged) {
     Network buildNetwork(Predicate<String> stages) {
-      KieBase base = models.select(stages).build(coverage);
+      KieBase base = models.load(stages).build(coverage);
       return new Network(base, new DeferredPropagation(base));
     }
   }
@@ -127,8 +127,8 @@ public final class RuleEngine {
       RuleFolder folder, @Nullable RuleCache cache, @Nullable RuleCoverage coverage) {
     PrecompiledRules packaged = PrecompiledRules.find();
     if (packaged != null && packaged.wereCompiledFrom(folder)) {
-      return new RuleEngine(
-          new Loaded(RuleModels.precompiled(packaged), coverage, folder, List.of(), true));
+      RuleModelLoader models = stages -> RuleModels.precompiled(packaged, stages);
+      return new RuleEngine(new Loaded(models, coverage, folder, List.of(), true));
     }
     return fromCompiledRules(
         IncrementalCompiler.load(folder, Strictness.NEW_RULES, packaged, cache), folder, coverage);

@@ -34,8 +34,9 @@ import org.kie.api.KieBase;
  * @param loader finds the classes of the rules, and the facts that they declare
  */
 record RuleModels(List<Rule> rules, ClassLoader loader) {
-  static RuleModels precompiled(PrecompiledRules packaged) {
-    return load(packaged.modelClasses(), RuleModels.class.getClassLoader());
+  /** Loads the precompiled rules of some stages. */
+  static RuleModels precompiled(PrecompiledRules packaged, Predicate<String> stages) {
+    return load(packaged.modelClasses(stages), RuleModels.class.getClassLoader()).select(stages);
   }
 
   static RuleModels load(List<String> modelClasses, ClassLoader loader) {
@@ -51,13 +52,18 @@ record RuleModels(List<Rule> rules, ClassLoader loader) {
     return new RuleModels(rules, loader);
   }
 
-  /** Returns the rules of some stages. */
-  RuleModels select(Predicate<String> stages) {
+  private RuleModels select(Predicate<String> stages) {
     return new RuleModels(
         rules.stream()
             .filter(rule -> stages.test(rule.getAttribute(Rule.Attribute.AGENDA_GROUP)))
             .toList(),
         loader);
+  }
+
+  Map<String, Rule> byName() {
+    Map<String, Rule> byName = new HashMap<>();
+    rules.forEach(rule -> byName.put(rule.getName(), rule));
+    return byName;
   }
 
   /**

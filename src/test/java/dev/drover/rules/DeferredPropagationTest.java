@@ -61,6 +61,7 @@ class DeferredPropagationTest {
         IncrementalCompiler.load(
                 RuleFolder.read(temp), Strictness.NEW_RULES, PrecompiledRules.find(), null)
             .models()
+            .load(stage -> true)
             .build(null);
     Set<String> fired = new HashSet<>();
     Random random = new Random(1);

@@ -10,6 +10,7 @@ import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
+import dev.drover.rules.source.StageNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,9 +63,32 @@ class IncrementalCompilerTest {
 
   @Test
   void precompiledRulesAreInTheOrderOfTheirFiles() {
-    assertThat(RuleModels.precompiled(PACKAGED).rules())
+    assertThat(RuleModels.precompiled(PACKAGED, stage -> true).rules())
         .map(Rule::getName)
         .isEqualTo(writtenNames(BUILT_IN));
+  }
+
+  @Test
+  void decisionsLoadNoRuleThatOnlyReports() {
+    List<String> classes = PACKAGED.modelClasses(StageNames.ALL::contains);
+
+    assertThat(RuleModels.load(classes, getClass().getClassLoader()).rules())
+        .map(rule -> rule.getAttribute(Rule.Attribute.AGENDA_GROUP))
+        .hasSameElementsAs(StageNames.ALL);
+  }
+
+  @Test
+  void eachStageHasItsOwnAndItsPrecompiledRules() {
+    RuleFolder folder = with(BAN.formatted("one", "a"));
+    Result result = load(folder);
+
+    for (String stage : folder.stages()) {
+      List<RuleFile> files =
+          folder.files().stream().filter(file -> file.stage().equals(stage)).toList();
+      assertThat(result.models().load(stage::equals).rules())
+          .map(Rule::getName)
+          .isEqualTo(writtenNames(new RuleFolder(folder.path(), files)));
+    }
   }
 
   @Test
@@ -106,10 +130,13 @@ class IncrementalCompilerTest {
 
     assertThat(result.compiledRules()).containsExactly("reads");
     List<Rule> own =
-        result.models().rules().stream()
+        result.models().load(stage -> true).rules().stream()
             .filter(rule -> List.of("concludes", "reads").contains(rule.getName()))
             .toList();
-    KieSession session = new RuleModels(own, result.models().loader()).build(null).newKieSession();
+    KieSession session =
+        new RuleModels(own, result.models().load(stage -> true).loader())
+            .build(null)
+            .newKieSession();
     session.insert(new CurrentTime(0));
     session.getAgenda().getAgendaGroup("3-score").setFocus();
     assertThat(session.fireAllRules()).isEqualTo(2);
@@ -149,7 +176,8 @@ class IncrementalCompilerTest {
     String oneLine = BAN.formatted("b", "a").replace('\n', ' ') + BAN.formatted("c", "a");
     Result result = IncrementalCompiler.load(with(oneLine), Strictness.NEW_RULES, PACKAGED, cache);
 
-    assertThat(result.models().rules()).hasSize(writtenNames(BUILT_IN).size() + 2);
+    assertThat(result.models().load(stage -> true).rules())
+        .hasSize(writtenNames(BUILT_IN).size() + 2);
   }
 
   @Test
@@ -169,7 +197,9 @@ class IncrementalCompilerTest {
   /** Loads a directory, and checks that the result has exactly its rules, in their order. */
   private Result load(RuleFolder folder) {
     Result result = IncrementalCompiler.load(folder, Strictness.NEW_RULES, PACKAGED, cache);
-    assertThat(result.models().rules()).map(Rule::getName).isEqualTo(writtenNames(folder));
+    assertThat(result.models().load(stage -> true).rules())
+        .map(Rule::getName)
+        .isEqualTo(writtenNames(folder));
     return result;
   }
 

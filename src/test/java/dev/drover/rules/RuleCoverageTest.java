@@ -47,7 +47,7 @@ class RuleCoverageTest {
   void compiledRulesHaveTheConditionsThatAreWritten() throws ReflectiveOperationException {
     Map<String, List<WrittenCondition>> written =
         RuleConditions.read(RuleFolder.read(Path.of("rules")));
-    for (String name : PrecompiledRules.find().modelClasses()) {
+    for (String name : PrecompiledRules.find().modelClasses(stage -> true)) {
       Model model = (Model) Class.forName(name).getDeclaredConstructor().newInstance();
       for (Rule rule : model.getRules()) {
         assertEquals(

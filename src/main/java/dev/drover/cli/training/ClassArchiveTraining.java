@@ -55,6 +55,7 @@ public final class ClassArchiveTraining {
     SchedulerLoader.preloadIfSimulating("simulate");
     run("simulate", scenario);
     run("why", "web", cluster);
+    run("cluster", "verify", cluster);
     run("--help");
     run("status", "--site", site);
     run("events", "--site", site);

@@ -74,7 +74,18 @@ public final class RuleCompiler {
    */
   public static CompiledRules compile(RuleFolder folder) {
     RuleParts parts = new RuleParts(folder);
-    return compile(parts, parts.all(), Part::id, Strictness.NEW_RULES);
+    return compileStages(parts, folder.stages());
+  }
+
+  /**
+   * Compiles some stages of a directory. One class loader can hold the results for all its stages.
+   *
+   * @throws InvalidRulesException with all problems that were found
+   */
+  public static CompiledRules compileStages(RuleParts parts, List<String> stages) {
+    List<Part> selected =
+        parts.all().stream().filter(part -> stages.contains(part.file().stage())).toList();
+    return compile(parts, selected, Part::id, Strictness.NEW_RULES, String.join("-", stages));
   }
 
   /**
@@ -85,6 +96,15 @@ public final class RuleCompiler {
    */
   public static CompiledRules compile(
       RuleParts parts, List<Part> selected, Function<Part, String> keyOf, Strictness strictness) {
+    return compile(parts, selected, keyOf, strictness, "edited-policy");
+  }
+
+  private static CompiledRules compile(
+      RuleParts parts,
+      List<Part> selected,
+      Function<Part, String> keyOf,
+      Strictness strictness,
+      String artifact) {
     List<FormerNameUse> formerNameUses = new ArrayList<>();
     List<RuleProblem> problems = new ArrayList<>(parts.declarationProblems());
     RuleFolder original = parts.folder();
@@ -99,7 +119,6 @@ public final class RuleCompiler {
     }
     InvalidRulesException.throwIfAny(problems);
     Map<String, List<String>> ruleNames = findRuleNames(selected, keyOf, files);
-    String artifact = selected.size() == parts.all().size() ? "policy" : "edited-policy";
     List<String> errors = new ArrayList<>();
     CompiledRules rules = compileParsed(files, List.of(), vocabulary, artifact, errors);
     if (!errors.isEmpty() && strictness == Strictness.ACCEPTED_RULES) {
