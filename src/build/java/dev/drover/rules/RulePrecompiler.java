@@ -77,7 +77,7 @@ public final class RulePrecompiler {
             .modelClasses()
             .forEach(name -> models.add(new ModelClass(name, compilation.stages)));
         ruleNames.putAll(compiled.ruleNames());
-        writeNewClasses(compiled, classes);
+        writeClasses(compiled, classes);
         if (compilation.stages.stream().noneMatch(StageNames::onlyReports)) {
           preloadedClasses.addAll(compiled.classes().keySet());
         }
@@ -137,17 +137,11 @@ public final class RulePrecompiler {
     }
   }
 
-  /**
-   * Writes the classes that no earlier compilation has written. Drools names the class of a
-   * condition or conclusion after its code, so rules with the same code share it.
-   */
-  private static void writeNewClasses(CompiledRules compiled, Path classes) throws IOException {
+  private static void writeClasses(CompiledRules compiled, Path classes) throws IOException {
     for (Map.Entry<String, byte[]> entry : compiled.classes().entrySet()) {
       Path file = classes.resolve(entry.getKey().replace('.', '/') + ".class");
-      if (!Files.exists(file)) {
-        Files.createDirectories(file.getParent());
-        Files.write(file, entry.getValue());
-      }
+      Files.createDirectories(file.getParent());
+      Files.write(file, entry.getValue());
     }
   }
 

@@ -46,6 +46,11 @@ public final class RuleEngine {
   private final List<String> stages;
   private final RuleSession.SessionSettings settings;
   private final AtomicInteger openedSessions = new AtomicInteger();
+
+  // Loading the checks takes long, and must delay neither a decision nor the status.
+  private final Object poolLock = new Object();
+  private final Object diagnosisLock = new Object();
+
   private volatile @Nullable KieSessionsPool sessionPool;
   private volatile @Nullable RuleCatalogue catalogue;
   private @Nullable RuleEngine checks;
@@ -242,7 +247,7 @@ public final class RuleEngine {
     }
     KieSessionsPool pool = sessionPool;
     if (pool == null) {
-      synchronized (this) {
+      synchronized (poolLock) {
         pool = sessionPool == null ? network.base().newKieSessionsPool(1) : sessionPool;
         sessionPool = pool;
       }
@@ -257,7 +262,7 @@ public final class RuleEngine {
     return new RuleEngine(loaded, network, settings);
   }
 
-  private static RuleEngine fromCompiledRules(
+  static RuleEngine fromCompiledRules(
       IncrementalCompiler.Result rules, RuleFolder folder, @Nullable RuleCoverage coverage) {
     return new RuleEngine(
         new Loaded(rules.models(), coverage, folder, rules.renamingNotices(), false));
@@ -283,12 +288,14 @@ public final class RuleEngine {
   /**
    * Returns the engine for the problems of {@code status}; empty if these rules lack that stage.
    */
-  public synchronized Optional<RuleEngine> diagnosis() {
-    if (diagnosis == null && stages.contains(StageNames.DIAGNOSE)) {
-      diagnosis =
-          new RuleEngine(loaded, loaded.buildNetwork(StageNames.DIAGNOSE::equals), settings);
+  public Optional<RuleEngine> diagnosis() {
+    synchronized (diagnosisLock) {
+      if (diagnosis == null && stages.contains(StageNames.DIAGNOSE)) {
+        diagnosis =
+            new RuleEngine(loaded, loaded.buildNetwork(StageNames.DIAGNOSE::equals), settings);
+      }
+      return Optional.ofNullable(diagnosis);
     }
-    return Optional.ofNullable(diagnosis);
   }
 
   /** Returns the ids of all checks, including built-in ones that these rules do without. */

@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads generated classes before those of its parent. Each compilation needs its own loader,
- * because all use the same names for their classes.
+ * Loads generated classes before those of its parent. Each compilation of edited rules needs its
+ * own loader, because all use the same names for their classes.
  */
 public final class RuleClassLoader extends ClassLoader {
   private static final String CLASS_SUFFIX = ".class";
