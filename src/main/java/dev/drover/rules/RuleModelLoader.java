@@ -3,7 +3,7 @@ package dev.drover.rules;
 import java.util.function.Predicate;
 
 /**
- * Loads compiled rules by their stages. Loading takes most of the time of a short command, and many
+ * Loads compiled rules by their stages. Loading takes much of the time of a short command, and many
  * commands need none of the rules that only report.
  */
 @FunctionalInterface
