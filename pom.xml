@@ -622,6 +622,14 @@
       </properties>
     </profile>
     <profile>
+      <!-- `-Pquick` compiles only the changed files, and not their callers. -->
+      <id>quick</id>
+      <properties>
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+        <enforcer.skip>true</enforcer.skip>
+      </properties>
+    </profile>
+    <profile>
       <!-- `-Dtest=NAME` finds a test at any level. -->
       <id>named-tests</id>
       <activation>
