@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/schema/cluster.schema.json
 #
-# MariaDB Galera Cluster with three writable servers. Clients connect to an address on one of them. See docs/galera.md.
+# MariaDB Galera Cluster with three writable servers. Clients connect to an address on one of them. See scenarios/galera/README.md.
 cluster: galera
 
 options:

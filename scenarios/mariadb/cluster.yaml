@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/schema/cluster.schema.json
 #
 # MariaDB with one primary and two semi-synchronous replicas. Clients connect to an address that follows the primary.
-# See docs/mariadb.md.
+# See scenarios/mariadb/README.md.
 cluster: mariadb
 
 options:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/schema/cluster.schema.json
 #
 # PostgreSQL with one primary and two standbys, managed by the agent of PostgreSQL Automatic Failover (PAF). Clients and
-# standbys connect to an address that follows the primary. See docs/postgresql-paf.md.
+# standbys connect to an address that follows the primary. See scenarios/postgresql/README.md.
 cluster: postgresql
 
 options:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/schema/cluster.schema.json
 #
-# Redis with one primary and two replicas. Clients connect to an address that follows the primary. See docs/redis.md.
+# Redis with one primary and two replicas. Clients connect to an address that follows the primary. See scenarios/redis/README.md.
 cluster: redis
 
 options:

@@ -1,4 +1,4 @@
-# What the agent pgsql-rejoin asks the cluster, and stores in it. docs/postgresql-rejoin.md explains the scores.
+# What the agent pgsql-rejoin asks the cluster, and stores in it. docs/postgresql.md explains the scores.
 # shellcheck shell=bash disable=SC2034,SC2154 # the agent's files share their variables
 
 # The last primary keeps its score until another instance is promoted.

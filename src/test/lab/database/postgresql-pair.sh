@@ -3,7 +3,7 @@
 . "$LAB/database/postgresql.sh"
 . "$LAB/lib/rejoin-steps.sh"
 . "$LAB/lib/mistake-steps.sh"
-page='' example=postgresql-pair wrapper=drover/pgsql-rejoin rebuild=''
+page=$LAB/../../../docs/postgresql.md example=postgresql-pair wrapper=drover/pgsql-rejoin rebuild=''
 steps=(start switchover kill off return off-standby reboot reboot-standby off-in-rewind cold-start stalled-standby)
 steps+=(unfenced-standby stray-promotion invalid-setting similar-name cleanup unfenceable-standby restart stray-in-maintenance ready)
 lossless='start switchover kill return off-standby reboot-standby cold-start stalled-standby'

@@ -1,4 +1,4 @@
-# Functions for scenarios that change the nodes of the stack `drover`, as docs/change-nodes.md describes.
+# Functions for scenarios that change the nodes of the stack `drover`, as docs/maintenance.md describes.
 # shellcheck shell=bash
 . "$LAB/stack/drover/settings.sh"
 

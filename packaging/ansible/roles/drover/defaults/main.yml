@@ -1,5 +1,5 @@
 ---
-# docs/automation.md describes these variables. drover_cluster, drover_directory and drover_package are required.
+# meta/argument_specs.yml describes these variables. drover_cluster, drover_directory and drover_package are required.
 # drover_name, drover_role and drover_addresses belong to each host in the inventory.
 drover_group: drover
 drover_program: drover

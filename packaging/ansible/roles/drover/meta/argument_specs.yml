@@ -14,7 +14,7 @@ argument_specs:
         type: path
         required: true
       drover_package: &package
-        description: The .deb or .rpm to install.
+        description: The .deb or .rpm to install. It is installed if its checksum differs from that of the last one.
         type: path
         required: true
       drover_name:
@@ -33,7 +33,7 @@ argument_specs:
         type: list
         elements: str
       drover_site_settings:
-        description: Keys of the site file.
+        description: Keys of the site file, such as C(watchdog). Edits on a node are overwritten.
         type: dict
       drover_operators:
         description: The role of each operator to create, by name.
@@ -45,7 +45,7 @@ argument_specs:
         description: A template of the cluster file. If empty, the configuration is not managed.
         type: str
       drover_configuration_options:
-        description: Options for C(drover config apply).
+        description: Options for C(drover config apply). By default C(--safe).
         type: list
         elements: str
       drover_policy:
@@ -56,19 +56,19 @@ argument_specs:
         type: list
         elements: str
       drover_wait_seconds: &wait
-        description: The limit of each wait for the cluster.
+        description: The limit of each wait for the cluster. By default 300.
         type: int
       drover_pause_seconds: &pause
-        description: The pause after the restart of a daemon.
+        description: The pause after the restart of a daemon, before it is checked. By default 20.
         type: int
       drover_group: &group
-        description: The inventory group of the cluster.
+        description: The inventory group of the cluster; set it with C(-e). By default C(drover).
         type: str
       drover_program:
-        description: The program on the control node.
+        description: The program on the control node. By default C(drover).
         type: str
       drover_update_cache: &update_cache
-        description: Whether to update apt's lists before an installation.
+        description: Whether to update apt's lists before an installation. By default C(true).
         type: bool
 
   upgrade:

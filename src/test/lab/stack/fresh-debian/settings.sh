@@ -1,7 +1,7 @@
 # Settings of machines with a Debian of their own.
 # shellcheck shell=bash
 . "$LAB/stack/drover-package/settings.sh"
-# the network of the page, in which `pcmk1` is .1 and its management controller .101
+# the network that replaces that of the pages, in which `pcmk1` is .1 and its management controller .101
 PAGE_NET=10.0.0
 # the fresh Debian that all machines begin with
 DEBIAN=${LAB_DEBIAN-}

@@ -1,7 +1,7 @@
 # PostgreSQL with PAF as a workload of lib/migration-steps. A client writes every 100 ms, and asks each server for its role.
 # shellcheck shell=bash
 
-postgresql_page() { "$LAB/bin/follow-page" "$CHECKOUT/docs/postgresql-paf.md" --section "$@"; }
+postgresql_page() { "$LAB/bin/follow-page" "$CHECKOUT/scenarios/postgresql/README.md" --section "$@"; }
 set_up() {
   sed -E -e 's/stonith:fence_ipmilan/stonith:fence_lab/' \
     -e "s/(pcmk_host_list: ([a-z0-9]+)), ip: [0-9.]+/\\1, ip: $POWER_ADDRESS, plug: \\2/" \

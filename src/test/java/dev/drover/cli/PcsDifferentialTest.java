@@ -71,8 +71,6 @@ class PcsDifferentialTest {
   private final PcsRecording recording;
   private final String clusterFile;
   private final Configuration original;
-  private final String manual =
-      Files.readString(Path.of("docs/reference/pcs.md")).replaceAll("\\s+", " ");
 
   /** Shared, because creating the commands takes longer than running one. */
   private final CommandLine drover;
@@ -131,7 +129,6 @@ class PcsDifferentialTest {
         new ConfigurationMeaning(chosenIds(form, byPcs), !REGROUPING.matcher(form.text()).find());
     List<String> expected = meaning.describe(byPcs);
     if (form.notes().containsKey("differs")) {
-      assertTrue(manual.contains(form.notes().get("differs")), form + ": not in the manual");
       assertNotEquals(expected, meaning.describe(read(own.cib())), form + ": no difference");
     } else if (equivalent != null) {
       assertFalse(

@@ -16,11 +16,10 @@ import org.junit.jupiter.api.Test;
 /** Tests that every reference to the manual leads somewhere, and that every page can be found. */
 class ManualLinksTest {
   private static final Path INDEX = Path.of("docs/README.md");
-  private static final Path REFERENCE_INDEX = Path.of("docs/reference/README.md");
   private static final Pattern PAGE_NAME = Pattern.compile("docs/[\\w/-]+\\.md");
 
   /** Pages that only lead to their successor, for the sake of a link in a release. */
-  private static final List<Path> FORWARDING_PAGES = List.of(Path.of("docs/decisions.md"));
+  private static final List<Path> FORWARDING_PAGES = Stream.of("decisions", "handover", "keepalived", "starters").map(name -> Path.of("docs", name + ".md")).toList();
 
   /** Releases print these links, or install files that contain them. Never remove one. */
   private static final List<String> RELEASED_LINKS =
@@ -29,12 +28,17 @@ class ManualLinksTest {
           "decisions.md",
           "disaster-recovery.md",
           "drbd.md",
+          "ethereum.md",
+          "handover.md",
           "install.md",
+          "keepalived.md",
           "monitoring.md",
           "postgresql.md",
           "reference/rule-language.md#former-names",
           "reference/rule-language.md#tasks",
+          "starters.md",
           "two-members.md",
+          "validator.md",
           "worker-nodes.md");
 
   @Test
@@ -48,7 +52,7 @@ class ManualLinksTest {
   void everyLinkHasItsFileAndAnchor() throws IOException {
     List<ManualPage> pages = new ArrayList<>(ManualPage.readAll());
     Stream.of(
-            "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "src/test/lab/README.md")
+            "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "rules/README.md", "src/test/lab/README.md", "src/test/pacemaker-differences.md")
         .forEach(name -> pages.add(ManualPage.read(Path.of(name))));
     assertEquals(List.of(), pages.stream().flatMap(ManualLinksTest::brokenLinks).toList());
   }
@@ -74,15 +78,14 @@ class ManualLinksTest {
   }
 
   @Test
-  void everyPageIsInAnIndex() throws IOException {
+  void everyPageIsInTheIndex() throws IOException {
     List<Path> unlisted =
         new ArrayList<>(ManualPage.readAll().stream().map(ManualPage::path).toList());
-    unlisted.remove(INDEX);
+    // These are the index itself, and the descriptions beside examples.
+    unlisted.removeIf(page -> page.endsWith("README.md"));
     unlisted.removeAll(FORWARDING_PAGES);
-    for (Path path : List.of(INDEX, REFERENCE_INDEX)) {
-      ManualPage index = ManualPage.read(path);
-      index.localLinks().forEach(link -> unlisted.remove(index.resolve(link)));
-    }
+    ManualPage index = ManualPage.read(INDEX);
+    index.localLinks().forEach(link -> unlisted.remove(index.resolve(link)));
     assertEquals(List.of(), unlisted);
   }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests that a new user gets a running validator from {@code docs/quick-start.md}. To run its
+ * Tests that a new user gets a running service from {@code docs/quick-start.md}, and a validator from {@code docs/validator.md}. To run their
  * commands on fresh machines takes minutes, so this happens only with {@code -Ddrover.lab}.
  */
 class FreshDebianLabTest {

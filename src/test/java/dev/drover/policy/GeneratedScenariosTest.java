@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>A group without capacity for all its members and a resource that uses the remaining capacity
  * may stop each other endlessly, as in Pacemaker; see {@code
- * docs/reference/pacemaker-compatibility.md}.
+ * docs/pacemaker.md}.
  */
 @Tag(TestLevel.SWEEPS)
 class GeneratedScenariosTest {

@@ -97,7 +97,7 @@ public final class PropertyCommand extends CommandWithSubcommands {
     if (exitCode == ExitCode.OK.number()
         && words.stream().anyMatch(word -> word.matches(Configuration.NODE_TIMEOUT + "=.+"))) {
       change.printNote(
-          "unlike `cluster init --node-timeout`, this option leaves the heartbeat and election timeouts in the site files as they are, so a pause can still cause an election; see docs/tuning.md");
+          "unlike `cluster init --node-timeout`, this option leaves the heartbeat and election timeouts in the site files as they are, so a pause can still cause an election; see docs/fencing.md");
     }
     return exitCode;
   }

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Runs Compose projects as resources. {@code docs/compose.md} describes the parameters.
+ * Runs Compose projects as resources. {@code docs/services.md} describes the parameters.
  *
  * <p>{@code monitor} and {@code status} give exit code 0 if every service has healthy containers, 7
  * if no container is active, and else 1 with the containers that have a problem. A start without

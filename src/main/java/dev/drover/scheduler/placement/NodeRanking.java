@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The resource's own scores decide where it may run. Preferences then narrow or reorder these
  * nodes, the most important first: the scores of the companions, room for all of them, avoided
  * nodes, optional colocations, and the scores of other dependents. A preference that would leave no
- * node is left out, so it never stops the resource. {@code docs/placement-example.md} follows a
+ * node is left out, so it never stops the resource. {@code docs/concepts.md} follows a
  * group through these steps.
  */
 final class NodeRanking {

@@ -57,7 +57,7 @@ final class OptionValueCheck {
           setting.misleads(
               "`no-quorum-policy: %s` acts like `stop`, because a running member does not fence itself"
                   .formatted(policy),
-              "use `stop`, and let a watchdog reset a node that is cut off; see docs/watchdogs.md"));
+              "use `stop`, and let a watchdog reset a node that is cut off; see docs/fencing.md"));
     }
     return Optional.empty();
   }

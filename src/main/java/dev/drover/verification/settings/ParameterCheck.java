@@ -85,7 +85,7 @@ final class ParameterCheck {
           setting
               .hasNoEffect(
                   "the node's own daemon connects to the cluster",
-                  "remove it; see docs/reference/remote-nodes.md")
+                  "remove it; see docs/worker-nodes.md")
               .withSeverity(Severity.ADVICE));
     }
     return Optional.of(

@@ -1,4 +1,4 @@
-# A proxy runs on every machine, and an address on one of them. See docs/keepalived.md.
+# A proxy runs on every machine, and an address on one of them. See docs/proxy.md.
 %include name.yaml
 
 options:

@@ -1,4 +1,4 @@
-# A systemd service runs on one machine, and its address moves with it. See docs/starters.md.
+# A systemd service runs on one machine, and its address moves with it. See docs/services.md.
 %include name.yaml
 
 options:

@@ -34,8 +34,8 @@ class ShippedStartersTest {
   }
 
   @Test
-  void simulatedDaemonsRunTheFileOfTheQuickStart() throws IOException {
-    String page = Files.readString(Path.of("docs/quick-start.md")).replace("\\\n", "");
+  void simulatedDaemonsRunTheValidatorOfTheManual() throws IOException {
+    String page = Files.readString(Path.of("docs/validator.md")).replace("\\\n", "");
     String arguments =
         Pattern.compile("# drover config init (.*)")
             .matcher(page)
@@ -44,9 +44,10 @@ class ShippedStartersTest {
             .orElseThrow()
             .group(1);
 
+    // Saved stories and seeds depend on the names in this file.
     assertGenerated(
         Path.of("src/test/simulation/validators/quick-start.yaml"),
-        arguments.replace("--ask-passwords", ""));
+        arguments.replace("--ask-passwords", "").replace("--cluster prod", "--cluster validators").replaceAll("node(\\d)", "pcmk$1").replace("192.0.2.", "10.0.0."));
   }
 
   private void assertGenerated(Path shipped, String arguments) throws IOException {

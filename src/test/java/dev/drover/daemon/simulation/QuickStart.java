@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The files with which the quick start sets up its cluster, as its page gives them.
+ * The cluster of the quick start, with the cluster file that the validator's page writes for it.
  *
  * @param site the site file of the first member
  */
@@ -25,7 +25,7 @@ record QuickStart(SiteConfiguration site, String clusterFile) {
   private static final Pattern INIT_COMMAND =
       Pattern.compile("(?m)^\\w+# drover (cluster init .*)$");
 
-  /** {@code ShippedStartersTest} compares this file with what the page's command writes. */
+  /** {@code ShippedStartersTest} compares this file with what the validator's page writes. */
   private static final String CLUSTER_FILE = "src/test/simulation/validators/quick-start.yaml";
 
   static QuickStart read(Path home) throws IOException, InputException {

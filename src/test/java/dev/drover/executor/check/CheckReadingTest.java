@@ -153,7 +153,7 @@ class CheckReadingTest {
   @Test
   void checkOfTheManualReadsTheHeightOfAFullIconBlock() throws Exception {
     String example =
-        Stream.of(Files.readString(Path.of("docs/validator.md")).split("```(yaml)?"))
+        Stream.of(Files.readString(Path.of("docs/health-checks.md")).split("```(yaml)?"))
             .filter(block -> block.contains("\"method\": \"icx_getLastBlock\""))
             .findFirst()
             .orElseThrow();

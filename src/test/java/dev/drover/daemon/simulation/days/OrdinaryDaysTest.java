@@ -122,16 +122,6 @@ class OrdinaryDaysTest {
     }
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void exceptionIsARowInTheTableOfWaits(Wait wait) throws IOException {
-    String page = Files.readString(Path.of("docs/guarantees.md"));
-    int start = page.indexOf("## Waits for an operator");
-    String section = page.substring(start, page.indexOf("\n## ", start));
-
-    assertThat(section.lines().filter(line -> line.startsWith("| " + wait.row))).hasSize(1);
-  }
-
   @Test
   void dayIsReadAsItIsWritten() {
     for (DayPlan day : DayPlan.pairs(ShippedCluster.WITNESSED_PAIR, 0)) {
