@@ -75,8 +75,13 @@ final class FencingSimulator {
     this.controller = controller;
   }
 
-  void start(StartedAction started, FencingAssignment assignment) {
-    Outcome outcome = findOutcome(started, assignment);
+  void start(StartedAction planned, FencingAssignment assignment) {
+    FencingAssignment inTurn = world.pair().inTurn(partition, assignment);
+    StartedAction started =
+        inTurn.delayMs() == assignment.delayMs()
+            ? planned
+            : planned.withFencingDelay(Duration.ofMillis(inTurn.delayMs()));
+    Outcome outcome = findOutcome(started, inTurn);
     Instant switchTime = machines.clock().plus(outcome.duration).minus(SWITCH_DURATION);
     SimulatedTimer.Task end =
         world.timer().schedule(outcome.duration, () -> complete(assignment, outcome.ending));
@@ -90,12 +95,7 @@ final class FencingSimulator {
     ExecutionPolicy policy = decisionOf(started).executionPolicy();
     String leader = partition.members().stream().findFirst().orElse(target);
     String member = assignment.chooseMember(leader, partition.members(), policy.deviceAccess());
-    FencingRequest request =
-        world
-            .pair()
-            .inTurn(partition, assignment)
-            .forMember(member, policy.deviceAccess())
-            .toRequest(member);
+    FencingRequest request = assignment.forMember(member, policy.deviceAccess()).toRequest(member);
     Function<String, SimulatedDevices.Health> health =
         machines.hasReach(member)
             ? world.faults()::healthOf

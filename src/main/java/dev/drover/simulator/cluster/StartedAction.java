@@ -4,7 +4,9 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutedAction;
 import dev.drover.model.status.OperationResult;
 import dev.drover.simulator.cluster.SimulationLog.LoggedDecision;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,27 @@ public record StartedAction(
     @Nullable String service,
     Map<String, String> meta,
     Instant startTime) {
+  /** Returns this fencing with the delay that its member really waits, so that reports show it. */
+  StartedAction withFencingDelay(Duration delay) {
+    Map<String, String> parameters = new LinkedHashMap<>(action.parameters());
+    parameters.put(Action.FENCING_DELAY, Long.toString(delay.toSeconds()));
+    Action delayed =
+        new Action(
+            action.id(),
+            action.kind(),
+            action.key(),
+            action.resource(),
+            action.task(),
+            action.intervalMs(),
+            action.node(),
+            action.required(),
+            action.runnable(),
+            action.isInGraph(),
+            parameters,
+            action.reason());
+    return new StartedAction(decision, delayed, service, meta, startTime);
+  }
+
   /** Adds the action with its result to the actions of its decision. */
   void finish(ExecutedAction executed, Instant now) {
     record(executed, now, false);

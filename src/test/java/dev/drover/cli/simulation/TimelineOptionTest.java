@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests when {@code drover simulate} prints a timeline, and what that says. */
 class TimelineOptionTest {
@@ -65,6 +67,37 @@ class TimelineOptionTest {
                 assertThat(step.get("decisions"))
                     .map(decision -> decision.get("at"))
                     .contains(step.get("ended")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, 15", "b, 25"})
+  void fencingDelayIncludesTheWaitForTheMembersTurn(String active, int seconds) throws IOException {
+    Files.writeString(
+        folder.resolve("cluster.yaml"),
+        """
+        options: {priority-fencing-delay: 15s}
+        nodes: [a, b]
+        witnesses: []
+        resources:
+          - {primitive: web, agent: "systemd:web", options: {priority: 10}}
+          - {primitive: power, agent: "stonith:fence_apc", parameters: {pcmk_host_list: "a,b"}}
+        constraints:
+          - {locate: web, on: %s, score: 100}
+        """
+            .formatted(active));
+    Path scenario =
+        Files.writeString(
+            folder.resolve("hang.yaml"),
+            """
+            scenario: hang
+            cluster: cluster.yaml
+            steps:
+              - step: start
+              - when: [{stops-answering: %s}]
+            """
+                .formatted(active));
+
+    assertThat(piped("--timeline " + scenario)).contains("after a delay of " + seconds + " s");
   }
 
   @Test
