@@ -70,6 +70,9 @@ class BuiltInChecksTest {
   private static final String MOVES_IMPORTANT = "moves-important-service";
   private static final String HELPER =
       "resource: {primitive: helper, agent: \"lsb:p\", options: {priority: 1}, operations: {monitor: 5s}}";
+  private static final String EXPORTER =
+      "resource: {primitive: exporter, agent: \"lsb:e\", options: {critical: false}, operations: {monitor: 5s, stop: {on-fail: block}}}";
+  private static final String BESIDE_SITE = "{colocate: exporter, with: site, score: INFINITY}";
   private static final String WITH_PROMOTED =
       "{colocate: helper, with: db-clone, with-role: Promoted, score: INFINITY}";
   private static final String IMPORTANT_DB = "promotable: true => promotable: true, priority: 10";
@@ -191,6 +194,37 @@ class BuiltInChecksTest {
           reports("fencing-not-awaited", "web", ofWeb("requires: quorum")).fixed(),
           reports("failed-stop-blocks", "", NO_FENCING).fixed(),
           reports("failed-stop-blocks", "web", stopOfWeb("on-fail: block")).fixed(),
+          reports("failed-stop-blocks", "exporter", EXPORTER).fixed().butNot(EXPORTER, BESIDE_SITE),
+          reports(
+                  "failed-stop-blocks",
+                  "exporter",
+                  EXPORTER,
+                  BESIDE_SITE,
+                  "{order: [site, exporter]}")
+              .fixed(),
+          reports(
+                  "failed-stop-blocks",
+                  "exporter",
+                  EXPORTER,
+                  BESIDE_SITE,
+                  "{order: [exporter, site]}")
+              .fixed(),
+          reports(
+                  "failed-stop-blocks",
+                  "exporter",
+                  EXPORTER,
+                  BESIDE_SITE,
+                  HELPER,
+                  "{colocate: helper, with: exporter, score: INFINITY}")
+              .fixed(),
+          reports(
+                  "failed-stop-blocks",
+                  "exporter",
+                  EXPORTER,
+                  BESIDE_SITE,
+                  HELPER,
+                  "{colocate: exporter, with: helper, score: -INFINITY}")
+              .fixed(),
           reports("failed-stop-ignored", "web", stopOfWeb("on-fail: ignore")).fixed(),
           reports("failed-stop-expires", "web", NO_FENCING, ofWeb("failure-timeout: 1h"))
               .fixed()
