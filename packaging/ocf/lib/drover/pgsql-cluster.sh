@@ -1,4 +1,9 @@
-# What the agent pgsql-rejoin asks the cluster, and stores in it. docs/postgresql.md explains the scores.
+# What the agent pgsql-rejoin asks the cluster, and stores in it.
+#
+# Only the promoted instance scores other nodes: a standby that streams gets STANDBY_SCORE, and any other node OUTDATED_SCORE. The
+# other instances can only lower their own score. In a new cluster, the data of a primary gets FIRST_SCORE. A negative score holds even
+# against a constraint, unless the standby has all WAL of the last primary. A promotion is complete only when its scores are stored.
+# Any other one is "stray": that server fails its monitor, takes no part in comparisons of WAL, and is repaired.
 # shellcheck shell=bash disable=SC2034,SC2154 # the agent's files share their variables
 
 # The last primary keeps its score until another instance is promoted.

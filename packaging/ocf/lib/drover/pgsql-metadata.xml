@@ -9,7 +9,7 @@
   <parameters>
     <parameter name="rejoin_source" unique="0" required="1">
       <longdesc lang="en">
-        A connection string for the address that follows the primary, without a password. If the data of an instance has diverged from
+        A connection string for the address that follows the primary, without a password, and not as a URI. If the data of an instance has diverged from
         that primary, the agent overwrites it with pg_rewind, or replaces it by a fresh copy.
       </longdesc>
       <shortdesc lang="en">Connection to the primary</shortdesc>
@@ -18,6 +18,7 @@
     <parameter name="rejoin_max_divergence" unique="0" required="0">
       <longdesc lang="en">
         The most bytes of WAL that a rewind may undo. Beyond that, the agent takes a fresh copy, and keeps the whole former data directory.
+        With 0, it never rewinds.
       </longdesc>
       <shortdesc lang="en">Limit for a rewind</shortdesc>
       <content type="integer" default="33554432"/>
@@ -25,7 +26,7 @@
     <parameter name="rejoin_stall_timeout" unique="0" required="0">
       <longdesc lang="en">
         The seconds after which a recovery or rejoin that does not advance has failed. It also applies to the shutdown in a demotion,
-        and to a server that lets every new connection wait.
+        and to a server that lets every new connection wait. A running rewind or copy has no limit.
       </longdesc>
       <shortdesc lang="en">Limit for work that does not advance</shortdesc>
       <content type="integer" default="120"/>

@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only tasks of the timer read the answers. So the timer decides when a delay ends, and can
  * postpone that after the daemon was paused.
+ *
+ * <p>This does not replace {@code reach}. Without it, a healthy machine can still be turned off if
+ * its switch port returns later than its device's, if two outages follow each other closely, if the
+ * network returns during a second level, or if the agent has no {@code status} action.
  */
 final class FencingDelay {
   /**

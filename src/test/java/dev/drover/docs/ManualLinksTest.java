@@ -19,7 +19,10 @@ class ManualLinksTest {
   private static final Pattern PAGE_NAME = Pattern.compile("docs/[\\w/-]+\\.md");
 
   /** Pages that only lead to their successor, for the sake of a link in a release. */
-  private static final List<Path> FORWARDING_PAGES = Stream.of("decisions", "handover", "keepalived", "starters").map(name -> Path.of("docs", name + ".md")).toList();
+  private static final List<Path> FORWARDING_PAGES =
+      Stream.of("decisions", "handover", "keepalived", "starters")
+          .map(name -> Path.of("docs", name + ".md"))
+          .toList();
 
   /** Releases print these links, or install files that contain them. Never remove one. */
   private static final List<String> RELEASED_LINKS =
@@ -52,7 +55,13 @@ class ManualLinksTest {
   void everyLinkHasItsFileAndAnchor() throws IOException {
     List<ManualPage> pages = new ArrayList<>(ManualPage.readAll());
     Stream.of(
-            "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "rules/README.md", "src/test/lab/README.md", "src/test/pacemaker-differences.md")
+            "README.md",
+            "CHANGELOG.md",
+            "CONTRIBUTING.md",
+            "SECURITY.md",
+            "rules/README.md",
+            "src/test/lab/README.md",
+            "src/test/pacemaker-differences.md")
         .forEach(name -> pages.add(ManualPage.read(Path.of(name))));
     assertEquals(List.of(), pages.stream().flatMap(ManualLinksTest::brokenLinks).toList());
   }

@@ -56,7 +56,8 @@ public record ManualPage(Path path, String text) {
 
   /** Reads all pages below {@code docs}. */
   public static List<ManualPage> readAll() throws IOException {
-    try (Stream<Path> files = Stream.concat(Files.walk(Path.of("docs")), Files.walk(Path.of("scenarios")))) {
+    try (Stream<Path> files =
+        Stream.concat(Files.walk(Path.of("docs")), Files.walk(Path.of("scenarios")))) {
       return files
           .filter(file -> file.toString().endsWith(".md"))
           .sorted()

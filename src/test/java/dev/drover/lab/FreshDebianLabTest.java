@@ -13,8 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests that a new user gets a running service from {@code docs/quick-start.md}, and a validator from {@code docs/validator.md}. To run their
- * commands on fresh machines takes minutes, so this happens only with {@code -Ddrover.lab}.
+ * Tests that a new user gets a running service from {@code docs/quick-start.md}, and a validator
+ * from {@code docs/validator.md}. To run their commands on fresh machines takes minutes, so this
+ * happens only with {@code -Ddrover.lab}.
  */
 class FreshDebianLabTest {
   private static final String SYSTEM_PROPERTY = "drover.lab";

@@ -28,8 +28,7 @@ import org.junit.jupiter.api.Test;
  * -Ddrover.scenario=17} selects one.
  *
  * <p>A group without capacity for all its members and a resource that uses the remaining capacity
- * may stop each other endlessly, as in Pacemaker; see {@code
- * docs/pacemaker.md}.
+ * may stop each other endlessly, as in Pacemaker; see {@code docs/pacemaker.md}.
  */
 @Tag(TestLevel.SWEEPS)
 class GeneratedScenariosTest {

@@ -27,6 +27,9 @@ import java.util.List;
  *
  * <p>A member waits for whole rounds, because both count their waits anew when silent devices
  * answer again.
+ *
+ * <p>With the default periods and a delay of 15 s, a new daemon begins its delay after 56 s. A
+ * member that yields waits 96 s after a crash of its partner, and 136 s after an orderly restart.
  */
 public final class FencingSchedule {
   private final NodeContext context;

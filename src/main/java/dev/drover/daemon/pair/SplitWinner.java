@@ -26,6 +26,10 @@ import org.jspecify.annotations.Nullable;
  * Ends a split on the member that has taken over without fencing, and whose log wins. It reports
  * what is lost, and announces its addresses again. The rules stop the extra copies. On the event
  * loop only.
+ *
+ * <p>The winner is the member on which an operator has last confirmed that the other is off.
+ * Otherwise it is the only one that has taken over, then the one that ran the services before the
+ * split, and then the first by name.
  */
 public final class SplitWinner {
   private static final int MAX_LISTED_CHANGES = 10;

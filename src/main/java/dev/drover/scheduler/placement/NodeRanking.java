@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The resource's own scores decide where it may run. Preferences then narrow or reorder these
  * nodes, the most important first: the scores of the companions, room for all of them, avoided
  * nodes, optional colocations, and the scores of other dependents. A preference that would leave no
- * node is left out, so it never stops the resource. {@code docs/concepts.md} follows a
- * group through these steps.
+ * node is left out, so it never stops the resource. {@code docs/concepts.md} follows a group
+ * through these steps.
  */
 final class NodeRanking {
   /** Through how many optional colocations in a row the scores of a dependent count. */

@@ -47,7 +47,11 @@ class ShippedStartersTest {
     // Saved stories and seeds depend on the names in this file.
     assertGenerated(
         Path.of("src/test/simulation/validators/quick-start.yaml"),
-        arguments.replace("--ask-passwords", "").replace("--cluster prod", "--cluster validators").replaceAll("node(\\d)", "pcmk$1").replace("192.0.2.", "10.0.0."));
+        arguments
+            .replace("--ask-passwords", "")
+            .replace("--cluster prod", "--cluster validators")
+            .replaceAll("node(\\d)", "pcmk$1")
+            .replace("192.0.2.", "10.0.0."));
   }
 
   private void assertGenerated(Path shipped, String arguments) throws IOException {

@@ -1,8 +1,8 @@
 package dev.drover.daemon.simulation;
 
 /**
- * Lists all reasons for which a checker accepts that a service is down. Whether one applies follows from the machines, their disks and
- * the faults, and never from what a daemon says.
+ * Lists all reasons for which a checker accepts that a service is down. Whether one applies follows
+ * from the machines, their disks and the faults, and never from what a daemon says.
  */
 public enum Wait {
   /** Fencing fails, or no member reaches the device. */

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.daemon.simulation.Story;
 import dev.drover.daemon.simulation.Violation.Guarantee;
-import dev.drover.daemon.simulation.Wait;
 import dev.drover.levels.TestLevel;
 import java.io.IOException;
 import java.io.PrintWriter;
