@@ -24,7 +24,7 @@ import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
-/** Reads files of rule tests. {@code docs/contributing/rule-tests.md} describes their format. */
+/** Reads files of rule tests. {@code docs/contributing/testing.md} describes their format. */
 final class ExampleReader {
   private static final Set<String> DIFFERENCES = Set.of("without", "with", "changed");
 
