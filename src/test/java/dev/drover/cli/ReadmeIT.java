@@ -105,7 +105,7 @@ final class ReadmeIT {
   @Test
   void commandsIncludeAllShippedTestsAndTheStrictCheck() throws IOException {
     assertThat(inlineCommands())
-        .contains("./drover test", "./drover cluster verify --strict cluster.yaml");
+        .contains("./drover test", "./drover cluster verify --strict scenarios/validator/cluster.yaml");
   }
 
   @Test
@@ -121,14 +121,14 @@ final class ReadmeIT {
     Result result =
         runInCopy(
             """
-        ./drover simulate --save-output cib.xml cluster.yaml >/dev/null
-        sed -i s/cluster.yaml/cib.xml/ hot.feature
+        ./drover config convert scenarios/validator/cluster.yaml >cib.xml
+        sed -i 's|scenarios/validator/cluster.yaml"|cib.xml"\\nAnd all members are up|' hot.feature
         ./drover explore cib.xml
-        ./drover why nginx cib.xml
+        ./drover why validator --rules mine hot.feature
         ./drover test --rules mine hot.feature
         """);
     assertThat(result.output())
-        .containsSubsequence("moves to node2, 19 s", "nginx runs on node1", "1 scenario passed");
+        .containsSubsequence("moves to node2", "validator runs on node2", "1 scenario passed");
   }
 
   /** If a block shows no output, the next block does. */
@@ -148,7 +148,7 @@ final class ReadmeIT {
           output.add(line);
         }
       }
-      if (!commands.isEmpty() && !commands.contains("./drover demo")) {
+      if (!commands.isEmpty()) {
         examples.add(
             new Example(
                 String.join("\n", commands),

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Runs the demo as the README shows it. Its four processes must start within a minute, so no other
+ * Runs the demo through a recorded session. Its four processes must start within a minute, so no other
  * test runs meanwhile.
  */
 @Isolated
@@ -31,10 +31,10 @@ class DemoClusterIT {
   }
 
   @Test
-  void printsWhatTheReadmeShowsAndRemovesEverything() throws Exception {
+  void failsOverAndRemovesEverything() throws Exception {
     Path temporaryFolder = folder.toRealPath();
     try (DemoProcess demo = new DemoProcess(temporaryFolder)) {
-      for (String line : readmeLines()) {
+      for (String line : Files.readAllLines(Path.of("src/test/resources/demo-session.txt"))) {
         if (line.equals(PROMPT + "quit")) {
           demo.type("why Peer");
           demo.waitForRestOf("Peer runs on pcmk2");
@@ -58,13 +58,5 @@ class DemoClusterIT {
     try (Stream<Path> files = Files.list(temporaryFolder)) {
       assertEquals(List.of(), files.toList(), "files that are left");
     }
-  }
-
-  private static List<String> readmeLines() throws Exception {
-    List<String> readme = Files.readAllLines(Path.of("README.md"));
-    int begin = readme.indexOf("$ ./drover demo") + 1;
-    assertTrue(begin > 0, "the README shows no `./drover demo`");
-    List<String> rest = readme.subList(begin, readme.size());
-    return rest.subList(0, rest.indexOf("```"));
   }
 }
