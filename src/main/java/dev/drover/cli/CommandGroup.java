@@ -19,7 +19,7 @@ record CommandGroup(String title, String names) {
   private static final List<CommandGroup> TOP =
       List.of(
           new CommandGroup("Set up and run a cluster", "demo cluster migrate daemon worker"),
-          new CommandGroup("Inspect a cluster", "status why events history quorum console"),
+          new CommandGroup("Inspect a cluster", "status why explain events history quorum console"),
           new CommandGroup("Manage resources and nodes", "resource node attribute ticket"),
           new CommandGroup("Configure a cluster", "config constraint property tag alert"),
           new CommandGroup("Fence nodes", "stonith drbd"),

@@ -80,6 +80,7 @@ import picocli.CommandLine.Spec;
       DemoCommand.class,
       DrbdCommand.class,
       EventsCommand.class,
+      ExplainCommand.class,
       ExploreCommand.class,
       FenceCommand.class,
       GroupCommand.class,

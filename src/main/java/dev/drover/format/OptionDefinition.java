@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param values the allowed values of a choice; empty for other types
  * @param defaultValue the value if none is configured; null if it depends on something else
  * @param formerNames earlier names that still work
- * @param meaning one sentence
+ * @param meaning what it does, in full sentences
  * @param use where it has an effect
  */
 public record OptionDefinition(

@@ -23,11 +23,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the history shows of a recording. It contains no secrets.
  *
+ * @param node the member that has decided
  * @param number counts the recordings of the member
+ * @param time when it has decided, by its own clock
+ * @param decider whether it was the leader, the survivor of a pair, without quorum, or shutting down alone
  * @param transition what the log lines of the decision end with, such as {@code [3.1.42]}; null if
  *     they have no such mark
  * @param changes the first changes of nodes and resources
+ * @param changeCount the number of all changes
  * @param actions the first actions, which include probes and monitors
+ * @param actionCount the number of all actions
  * @param subjects the nodes and resources of all changes, with their groups and clones
  */
 public record RecordingSummary(

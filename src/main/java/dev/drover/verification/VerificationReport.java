@@ -69,6 +69,9 @@ public final class VerificationReport {
                             subjects.contains("") ? "" : " " + FindingText.names(subjects),
                             key.get(1))));
     verification.unchecked().forEach(line -> lines.add("not checked: " + line));
+    if (!verification.findings().isEmpty()) {
+      lines.add("`drover explain ID` says more about an id in brackets.");
+    }
     lines.add(
         warnings().isEmpty()
             ? "The configuration is valid."

@@ -15,15 +15,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Generates the manual's reference of commands from their help texts. */
-final class CommandReference {
+public final class CommandReference {
   private static final int MIN_USES_OF_COMMON_OPTION = 8;
-  private static final String INTRODUCTION =
-      """
-      # Commands
-
-      This page is generated from the help texts, which `drover COMMAND --help` and the man pages also show.
-      [The command line](command-line.md) describes the exit codes, `--safe`, and former names.
-      """;
 
   /** An option or positional parameter, as the help describes it. */
   private record Argument(String name, String usage, String description) {
@@ -38,7 +31,19 @@ final class CommandReference {
 
   private CommandReference() {}
 
-  static String text() {
+  public static String index() {
+    return subcommands(new CommandLine(new Drover()))
+        .map(command -> "[`%1$s`](#drover-%1$s)".formatted(command.getCommandName()))
+        .collect(Collectors.joining(",\n"));
+  }
+
+  public static String exitCodes() {
+    return Stream.of(Drover.class.getAnnotation(CommandLine.Command.class).exitCodeList())
+        .map(entry -> "| " + entry.replaceFirst(":", " | ") + " |")
+        .collect(Collectors.joining("\n", "| code | meaning |\n|---|---|\n", ""));
+  }
+
+  public static String commands() {
     CommandLine drover = new CommandLine(new Drover());
     JsonEnvelope.addOption(drover);
     return new CommandReference().render(drover);
@@ -47,11 +52,6 @@ final class CommandReference {
   private String render(CommandLine drover) {
     subcommands(drover).forEach(this::collect);
     findCommonOptions();
-    paragraphs.add(INTRODUCTION.strip());
-    paragraphs.add(
-        subcommands(drover)
-            .map(command -> "[`%1$s`](#drover-%1$s)".formatted(command.getCommandName()))
-            .collect(Collectors.joining(",\n")));
     paragraphs.add("## Common options");
     addTable(List.copyOf(commonOptions.values()));
     commands.forEach(this::addCommand);

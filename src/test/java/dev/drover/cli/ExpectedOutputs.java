@@ -47,6 +47,7 @@ final class ExpectedOutputs {
       constraint list: web prefers node1
       constraint ref: web prefers node1
       events: web on node1
+      explain: is a finding
       explore: violation in
       stonith confirm: done
       history: by node

@@ -63,7 +63,7 @@ class ManualExamplesTest {
   void exampleScenariosPassStrictly(@TempDir Path directory) throws IOException {
     List<CodeBlock> tutorial = ManualPage.read(Path.of("docs/policy-tests.md")).codeBlocks();
     List<CodeBlock> reference =
-        ManualPage.read(Path.of("docs/reference/scenario-file.md")).codeBlocks();
+        ManualPage.read(Path.of("docs/reference/test-steps.md")).codeBlocks();
     String cluster = findBlock(tutorial, "nodes:");
     Files.writeString(directory.resolve("banned.yaml"), cluster);
     Files.writeString(directory.resolve("cluster.yaml"), cluster.replace("-INFINITY", "0"));

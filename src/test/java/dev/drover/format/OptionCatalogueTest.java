@@ -27,9 +27,9 @@ class OptionCatalogueTest {
   }
 
   @Test
-  void everyMeaningIsOneSentenceAndEveryChoiceListsItsValues() {
+  void everyMeaningEndsASentenceAndEveryChoiceListsItsValues() {
     for (OptionDefinition option : catalogue.all()) {
-      assertTrue(option.meaning().endsWith(".") && !option.meaning().contains(". "), option.name());
+      assertTrue(option.meaning().endsWith("."), option.name());
       assertEquals(option.type() == OptionType.CHOICE, !option.values().isEmpty(), option.name());
     }
   }

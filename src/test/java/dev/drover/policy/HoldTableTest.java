@@ -16,7 +16,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests every cause of a hold against every limit, and compares the results with the manual. */
+/** Tests every cause of a hold against every limit, and compares the results with a saved table. */
 class HoldTableTest {
   /** The causes by column. Those of one column must have the same results. */
   private static final List<List<String>> COLUMNS =
@@ -69,7 +69,7 @@ class HoldTableTest {
 
   @Test
   @Tag(TestLevel.SWEEPS)
-  void manualShowsEveryCauseAgainstEveryLimit() throws IOException {
+  void everyCauseHasItsRecordedResultAgainstEveryLimit() throws IOException {
     StringBuilder table = new StringBuilder("| event, and its usual result |");
     COLUMNS.forEach(causes -> table.append(" `").append(String.join("`, `", causes)).append("` |"));
     table.append("\n|").append("---|".repeat(COLUMNS.size() + 1)).append('\n');
@@ -87,12 +87,7 @@ class HoldTableTest {
       }
       table.append('\n');
     }
-    Path found = Files.writeString(Path.of("target/holds-table.md"), table);
-
-    softly
-        .assertThat(Files.readString(Path.of("docs/reference/holds.md")).contains(table + "\n"))
-        .as("docs/reference/holds.md has the table in %s", found)
-        .isTrue();
+    softly.assertThat(table.toString()).isEqualTo(Files.readString(Path.of("src/test/resources/holds-table.txt")));
     softly.assertAll();
   }
 

@@ -1,5 +1,7 @@
 package dev.drover.verification;
 
+import dev.drover.format.yaml.DiagnosticCatalogue;
+import java.util.Locale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -33,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests each built-in check with a mistake that it reports, and a similar cluster that it accepts.
  */
 class BuiltInChecksTest {
+  private static final List<DiagnosticCatalogue.Entry> EXPLANATIONS = DiagnosticCatalogue.FINDINGS.read();
+
   private static final String WEB_SIGNS = ofWeb("x-drover-handover-margin: 5s");
   private static final String DB_SIGNS =
       "promotable: true => promotable: true, x-drover-handover-margin: 5s";
@@ -906,7 +910,9 @@ class BuiltInChecksTest {
 
   private static List<Finding> find(Case mistake, String text, List<Object> changes)
       throws InputException {
-    return SuggestionFollower.verify(text, reported(changes)).stream()
+    List<Finding> findings = SuggestionFollower.verify(text, reported(changes));
+    findings.forEach(BuiltInChecksTest::checkExplainedSeverity);
+    return findings.stream()
         .filter(
             finding ->
                 finding.check().equals(mistake.check())
@@ -914,19 +920,22 @@ class BuiltInChecksTest {
         .toList();
   }
 
-  private static void checkCoverage() throws InputException, IOException {
+  private static void checkExplainedSeverity(Finding finding) {
+    assertThat(EXPLANATIONS)
+        .filteredOn(entry -> entry.id().equals(finding.check()))
+        .flatExtracting(DiagnosticCatalogue.Entry::severities)
+        .as("the severity of %s in findings.yaml", finding.check())
+        .contains(finding.severity().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+  }
+
+  private static void checkCoverage() throws InputException {
     assertThat(
             SafeCluster.RULES.catalogue().rules().stream()
                 .filter(rule -> rule.stage().equals(StageNames.VERIFY))
                 .map(RuleDescription::name)
                 .filter(name -> !SafeCluster.FIRED_RULES.contains(name)))
         .isEmpty();
-    List<String> documented =
-        Files.readAllLines(Path.of("docs/reference/checks.md")).stream()
-            .filter(line -> line.startsWith("### "))
-            .map(line -> line.substring(4))
-            .toList();
-    assertThat(documented)
+    assertThat(EXPLANATIONS).as("the ids in findings.yaml").extracting(DiagnosticCatalogue.Entry::id)
         .containsExactlyInAnyOrderElementsOf(
             SafeCluster.verify(text(List.of()), List.of()).checks());
   }

@@ -119,27 +119,4 @@ class IneffectiveSettingsTest {
       }
     }
   }
-
-  @Test
-  void manualLeadsFromEachIgnoredSettingToItsFinding() throws IOException {
-    Pattern excuse = Pattern.compile("no\\s+effect|(is|are)\\s+\\[?ignored|ignores|not\\s+work");
-    for (String page :
-        List.of(
-            "../monitoring",
-            "cluster-file",
-            "cluster-options",
-            "constraints",
-            "fence-devices",
-            "node-attributes",
-            "operation-options",
-            "resource-options")) {
-      String[] paragraphsAndRows =
-          Files.readString(Path.of("docs/reference", page + ".md")).split("\n[\n|]");
-      assertThat(
-              Stream.of(paragraphsAndRows)
-                  .filter(text -> excuse.matcher(text).find() && !text.contains("checks.md#")))
-          .as(page)
-          .isEmpty();
-    }
-  }
 }

@@ -177,6 +177,7 @@ class VerificationTest {
         "mariadb",
         "galera",
         "drbd",
+        "validator",
         "haproxy"
       })
   void examplesHaveNoFinding(String example) throws Exception {
@@ -226,7 +227,7 @@ class VerificationTest {
             "[maintenance-on] at "
                 + file
                 + ":2:3\nhint: run `drover property set maintenance-mode=false`",
-            "not checked: systemd:web")
+            "not checked: systemd:web", "`drover explain ID`")
         .endsWith("The configuration is valid, with warnings.\n");
     assertThat(run(1, "cluster", "verify", "--strict", "--output-as=json", file.toString()))
         .contains("\"id\" : \"maintenance-on\"", "\"line\" : 2");

@@ -91,7 +91,7 @@ final class AgentDescriptionReport {
         option.defaultValue(),
         null,
         option.values(),
-        option.meaning());
+        option.meaning().replaceAll("\\s+", " "));
   }
 
   private static String heading(Parameter parameter) {

@@ -16,7 +16,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Adds the post-notifications that earlier transitions owe to a new transition. */
+/**
+ * Adds the post-notifications that earlier transitions owe to a new transition.
+ *
+ * <p>Such a notification has the variables with which its operation was planned. The clone runs
+ * only probes before it, and actions that are ordered after the operation wait for it too. Fencing
+ * counts as the demotion and stop of the instances on that node.
+ *
+ * <p>Operations that have not begun get new variables. So {@code notify_demote_uname} is empty for
+ * a promotion whose demotion completed in an earlier plan. A pre-notification is repeated only if
+ * the acting or notified instances have changed.
+ */
 public final class OwedNotifications {
   private final ExecutableDecision decision;
   private final Set<String> usableNodes;

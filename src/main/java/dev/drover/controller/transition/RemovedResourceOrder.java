@@ -26,6 +26,9 @@ import java.util.stream.Stream;
 /**
  * Orders the stops of resources that are no longer configured: in their {@link FormerStopOrder},
  * and before the probes and starts of resources that may be the same service under a new name.
+ *
+ * <p>A former order never stops a resource that is still configured. If a stop fails without
+ * fencing, the removed resources that it depended on are still stopped.
  */
 public final class RemovedResourceOrder {
   private RemovedResourceOrder() {}

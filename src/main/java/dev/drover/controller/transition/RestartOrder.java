@@ -14,6 +14,9 @@ import java.util.Objects;
  * <p>A decision restarts a dependent resource only while its provider is still to start. If the
  * provider started first, a later plan or leader would see two running resources and no reason to
  * act. In this order, the state always shows that the restart is due, or that it has begun.
+ *
+ * <p>An order constraint can put such a stop after the start. That order wins, and a new plan
+ * between the two actions can then omit the restart.
  */
 public final class RestartOrder {
   private RestartOrder() {}

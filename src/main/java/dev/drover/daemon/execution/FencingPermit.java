@@ -13,6 +13,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Decides just before each call of a fencing device whether its request is still current. If this
  * daemon was paused since the request, the node may have returned, and the cancellation may be
  * lost. The request then fails, and is decided again. Thread-safe.
+ *
+ * <p>After a pause that is too short for that, a waiting call is only delayed. That gives the lost
+ * node time to reconnect.
  */
 final class FencingPermit {
 

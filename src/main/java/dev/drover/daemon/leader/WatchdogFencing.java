@@ -29,6 +29,10 @@ import org.jspecify.annotations.Nullable;
  * Fences a node by waiting until its own watchdog has reset it, if it has no fencing device, or as
  * its last fencing level. For that, the leader grants leases to nodes with a watchdog, and stops
  * renewing the lease of a node to be fenced. On the event loop only.
+ *
+ * <p>The cluster must have recorded that the node uses leases. So a node that is lost before its
+ * first lease cannot be fenced in this way. The wait of a last level begins when the earlier levels
+ * have failed.
  */
 final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
   /** Port: receives the result of a fencing. */

@@ -255,7 +255,7 @@ public final class SubjectExplanationReport {
     text.append("  ".repeat(depth)).append("* ").append(line).append('\n');
   }
 
-  /** Writes an explanation as JSON, as docs/reference/json-output.md describes it. */
+  /** Writes an explanation as JSON, as docs/reference/json.md describes it. */
   private static final class JsonExplanation {
     private final JsonObjectWriter json;
     private final StatePositionFinder positions;

@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a cluster file. {@code docs/reference/cluster-file.md} describes the format. */
+/** Reads a cluster file. {@code docs/reference/files.md} describes the format. */
 public final class ClusterFileReader {
   private static final List<String> LEVEL_KEYS =
       List.of("node", "pattern", "attribute", "value", "level", "devices");

@@ -10,6 +10,9 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 /**
  * Checks that the vote, snapshot, segments and voters of a closed log fit together. Only content
  * and missing files count as damage. A failure to read a file is passed on as it is.
+ *
+ * <p>A torn last write and an interrupted truncation are what a crash leaves, so they are no
+ * damage. With three or more votes, a gap before intact entries always is.
  */
 public final class LogCheck {
   private final RatisLogFiles log;

@@ -37,7 +37,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Translates the orders that rules of releases up to 0.3.0 conclude into today's facts. */
+/**
+ * Translates the orders that rules of releases up to 0.3.0 conclude into today's facts.
+ *
+ * <p>The translation is not exact. {@code THEN_INCLUDES_FIRST} and {@code FIRST_INCLUDES_THEN} add
+ * no start of a running resource, and a stop that they add is a restart. {@code
+ * REQUIRED_THEN_CANCELS_FIRST} postpones no stop or demotion. {@code UNLESS_FIRST_MIGRATES} also
+ * holds during a live migration, which counts as a start on its target for {@code SAME_NODE}.
+ *
+ * <p>{@code NESTED_REMOTE_PROBE} and {@code REQUIRED_FIRST_MUST_RUN} also prevent the next task
+ * after a failed stop. A blocked first task stops a running next resource only if that may not run
+ * without the first.
+ */
 final class FormerOrders {
   /** One of the two tasks of an order. */
   record Side(ScheduledResource resource, TaskName task) {

@@ -46,7 +46,15 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the faults that can happen to a cluster next. */
+/**
+ * Lists the faults that can happen to a cluster next.
+ *
+ * <p>A further fault comes when the cluster is idle, or halfway through any action. A failing
+ * device or operation has no effect until it is needed, so it is combined with a power loss or a
+ * planned move. So are a halted chain and a lagging node. Three faults are tried only alone: a
+ * service that falls behind, a promotion that always fails, and a member of a pair without a
+ * network.
+ */
 public final class FaultCatalogue {
 
   private final Configuration configuration;

@@ -39,7 +39,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Reads the scenarios of feature files. {@code docs/reference/gherkin-steps.md} lists the steps.
+ * Reads the scenarios of feature files. {@code docs/reference/test-steps.md} lists the steps.
  */
 public final class FeatureReader {
   /** Further scenarios are not read. */

@@ -41,7 +41,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a scenario file and the cluster file it names. {@code docs/reference/scenario-file.md}
+ * Reads a scenario file and the cluster file it names. {@code docs/reference/test-steps.md}
  * describes the format.
  */
 public final class ScenarioReader {

@@ -21,14 +21,14 @@ public final class WarningReport {
       String where =
           isShared(warning.line(), scenario.origin()) ? "in `" + scenario.name() + "`, " : "";
       texts.add(
-          "%s:%d: %s%s [%s]\nhint: %s"
+          "%s:%d: %s%s [%s]\nhint: %s\nhint: `drover explain %s` says more"
               .formatted(
                   file,
                   warning.line(),
                   where,
                   warning.problem(),
                   warning.kind().label(),
-                  hint(warning, isFeature)));
+                  hint(warning, isFeature), warning.kind().label()));
     }
     return texts;
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ScenarioWarning(
     int line, Kind kind, String problem, String advice, @Nullable String betterStep) {
-  /** Lists the causes. Each has a row in {@code docs/reference/test-warnings.md}. */
+  /** Lists the causes. {@code test-warnings.yaml} explains them. */
   public enum Kind {
     NO_EXPECTATION,
     MISPLACED_STEP,

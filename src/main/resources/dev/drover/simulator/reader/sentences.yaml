@@ -2,7 +2,7 @@
 #
 # `sentence` is a Cucumber expression. `setting` is a part of the scenario, `event` an event, and `expectation` an
 # expectation of a step. `$1` is the first parameter, `$text` the text below the step. The first entry that matches
-# counts. `example` is in docs/reference/gherkin-steps.md. `check` is suggested if an event follows `Then`.
+# counts. `example` is in docs/reference/test-steps.md. `check` is suggested if an event follows `Then`.
 #
 # `when` and `then` are those of a scenario step: as a setting `when` belongs to the first one, and an empty list gives a step
 # without events or expectations.

@@ -188,13 +188,6 @@ class RulesCommandTest {
         out.toString());
   }
 
-  /** Otherwise: {@code ./drover rules facts --markdown >docs/reference/facts.md}. */
-  @Test
-  void pageAboutFactsIsUpToDate() throws IOException {
-    assertEquals(0, run("rules", "facts", "--markdown"));
-    assertEquals(Files.readString(Path.of("docs/reference/facts.md")), out.toString());
-  }
-
   @Test
   void explainsFactWithItsFactoriesAndTheRulesThatCallThem() {
     assertEquals(0, run("rules", "facts", "Standby"));

@@ -1,5 +1,6 @@
 package dev.drover.daemon.diagnosis;
 
+import dev.drover.format.yaml.DiagnosticCatalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.format.ShellCommand;
@@ -18,13 +19,9 @@ import org.junit.jupiter.api.Test;
 /** Checks the ids of problems and the wording of remedies. */
 class ProblemCatalogueTest {
   @Test
-  void referenceListsExactlyTheIds() throws IOException {
-    String page = Files.readString(Path.of("docs/reference/problems.md"));
-    assertThat(
-            Pattern.compile("(?m)^\\| `([a-z-]+)` \\|")
-                .matcher(page)
-                .results()
-                .map(row -> row.group(1)))
+  void everyIdCanBeExplained() {
+    assertThat(DiagnosticCatalogue.PROBLEMS.readIds())
+        .as("the ids in problems.yaml")
         .containsExactlyInAnyOrderElementsOf(
             Stream.of(ProblemId.values()).map(ProblemId::text).toList());
   }

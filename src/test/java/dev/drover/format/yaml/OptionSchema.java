@@ -15,14 +15,14 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Generates {@code docs/schema/options.schema.json} from the option catalogue. */
-final class OptionSchema {
+public final class OptionSchema {
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
   private static final String CLUSTER_FILE = "cluster.schema.json#/$defs/";
 
   private OptionSchema() {}
 
-  static String text() throws IOException {
+  public static String text() throws IOException {
     ObjectNode schema = JSON.createObjectNode();
     schema.put("$schema", "https://json-schema.org/draft/2020-12/schema");
     schema.put("title", "The options that a Drover cluster may set");

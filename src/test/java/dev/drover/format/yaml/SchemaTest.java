@@ -73,16 +73,6 @@ class SchemaTest {
     }
   }
 
-  /** Compares the schema with the catalogue; {@code -Ddrover.update=true} writes it first. */
-  @Test
-  void optionSchemaMatchesCatalogue() throws IOException {
-    Path file = FOLDER.resolve("options.schema.json");
-    if (Boolean.getBoolean("drover.update")) {
-      Files.writeString(file, OptionSchema.text());
-    }
-    assertEquals(OptionSchema.text(), Files.readString(file));
-  }
-
   static List<Path> files() throws IOException {
     try (Stream<Path> files = Files.walk(Path.of("scenarios"))) {
       return files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList();

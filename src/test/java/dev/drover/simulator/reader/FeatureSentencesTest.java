@@ -143,21 +143,6 @@ class FeatureSentencesTest {
   }
 
   @Test
-  void thePageAboutFeaturesHasAnExampleForEachSentence() throws IOException {
-    List<String> expected = new ArrayList<>();
-    for (SentenceKind kind : SentenceKind.values()) {
-      SENTENCES.all().stream()
-          .filter(sentence -> sentence.kind() == kind)
-          .map(sentence -> "| `%s` | `%s` |".formatted(sentence.line(), scenarioWord(sentence)))
-          .forEach(expected::add);
-    }
-    List<String> page = Files.readAllLines(Path.of("docs/reference/gherkin-steps.md"));
-    assertEquals(
-        String.join("\n", expected),
-        String.join("\n", page.stream().filter(line -> line.startsWith("| `")).toList()));
-  }
-
-  @Test
   void checkThatIsSuggestedForAnEventIsAnExpectation() {
     for (Sentence sentence : SENTENCES.all()) {
       SENTENCES

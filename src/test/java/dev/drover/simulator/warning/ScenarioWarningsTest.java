@@ -1,5 +1,6 @@
 package dev.drover.simulator.warning;
 
+import dev.drover.format.yaml.DiagnosticCatalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.format.InputException;
@@ -50,13 +51,10 @@ class ScenarioWarningsTest {
   }
 
   @Test
-  void everyKindHasACaseAndARowInTheManual() {
+  void everyKindHasACaseAndCanBeExplained() {
     assertThat(warnings.stream().map(ScenarioWarning::kind))
         .contains(ScenarioWarning.Kind.values());
-    for (ScenarioWarning.Kind kind : ScenarioWarning.Kind.values()) {
-      assertThat(Path.of("docs/reference/test-warnings.md"))
-          .content()
-          .contains("| `" + kind.label() + "` |");
-    }
+    assertThat(Stream.of(ScenarioWarning.Kind.values()).map(ScenarioWarning.Kind::label))
+        .containsExactlyInAnyOrderElementsOf(DiagnosticCatalogue.TEST_WARNINGS.readIds());
   }
 }
