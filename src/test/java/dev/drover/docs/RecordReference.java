@@ -17,7 +17,7 @@ final class RecordReference {
       String source = Files.readString(Path.of("src/main/java", className.replace('.', '/') + ".java"));
       StringBuilder table = new StringBuilder("| field | content |\n|---|---|\n");
       for (RecordComponent component : Class.forName(className).getRecordComponents()) {
-        StoredName stored = component.getAnnotation(StoredName.class);
+        StoredName stored = component.getAccessor().getAnnotation(StoredName.class);
         String name = stored == null ? component.getName() : stored.value();
         table.append("| `%s` | %s |\n".formatted(name, describe(component, source)));
       }
