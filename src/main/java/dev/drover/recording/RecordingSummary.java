@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param node the member that has decided
  * @param number counts the recordings of the member
  * @param time when it has decided, by its own clock
- * @param decider whether it was the leader, the survivor of a pair, without quorum, or shutting down alone
+ * @param decider whether it was the leader, the survivor of a pair, without quorum, or shutting
+ *     down alone
  * @param transition what the log lines of the decision end with, such as {@code [3.1.42]}; null if
  *     they have no such mark
  * @param changes the first changes of nodes and resources

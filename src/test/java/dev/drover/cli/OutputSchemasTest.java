@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
@@ -58,13 +57,18 @@ class OutputSchemasTest {
     words.add(Files.writeString(folder.resolve("cluster.yaml"), UNSAFE_CLUSTER).toString());
     words.add("--output-as=json");
     StringWriter out = new StringWriter();
-    Drover.run(new PrintWriter(out), new PrintWriter(Writer.nullWriter()), words.toArray(String[]::new));
+    Drover.run(
+        new PrintWriter(out), new PrintWriter(Writer.nullWriter()), words.toArray(String[]::new));
 
     ObjectMapper mapper = new ObjectMapper();
     JsonNode output = mapper.readTree(out.toString());
     JsonNode schema =
         mapper.readTree(Path.of("docs/schema", schemaName + "-output.schema.json").toFile());
-    assertThat(SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(schema).validate(output)).isEmpty();
+    assertThat(
+            SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                .getSchema(schema)
+                .validate(output))
+        .isEmpty();
     return output;
   }
 }

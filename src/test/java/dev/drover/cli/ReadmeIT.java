@@ -105,7 +105,8 @@ final class ReadmeIT {
   @Test
   void commandsIncludeAllShippedTestsAndTheStrictCheck() throws IOException {
     assertThat(inlineCommands())
-        .contains("./drover test", "./drover cluster verify --strict scenarios/validator/cluster.yaml");
+        .contains(
+            "./drover test", "./drover cluster verify --strict scenarios/validator/cluster.yaml");
   }
 
   @Test

@@ -46,7 +46,8 @@ class GeneratedPagesTest {
     String text =
         PLACEHOLDER
             .matcher(Files.readString(template))
-            .replaceAll(line -> Matcher.quoteReplacement(render(line.group(1), line.group(2)).strip()));
+            .replaceAll(
+                line -> Matcher.quoteReplacement(render(line.group(1), line.group(2)).strip()));
     checkCurrent(REFERENCE.resolve(template.getFileName()), NOTICE + text);
   }
 
@@ -82,6 +83,9 @@ class GeneratedPagesTest {
     if (Boolean.getBoolean("drover.update")) {
       Files.writeString(file, text);
     }
-    assertThat(file).as("hint: run src/test/manual/generate").usingCharset("UTF-8").hasContent(text);
+    assertThat(file)
+        .as("hint: run src/test/manual/generate")
+        .usingCharset("UTF-8")
+        .hasContent(text);
   }
 }

@@ -1,20 +1,17 @@
 package dev.drover.docs;
 
-import dev.drover.format.OptionUse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.drover.devices.FenceAgentAction;
 import dev.drover.devices.FencingDevice.DeviceOptions;
 import dev.drover.devices.FencingDeviceReader;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
-import dev.drover.format.OptionDefinition.OptionType;
+import dev.drover.format.OptionUse;
 import dev.drover.model.NodeKind;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.fact.CloneOptions;
@@ -29,10 +26,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -76,7 +70,9 @@ class OptionDefinitionsTest {
     assertThat(rules.filesByOption().keySet())
         .filteredOn(option -> option.matches("(cluster|resource|clone|group|operation) .*"))
         .isNotEmpty()
-        .allMatch(option -> known.contains(option) || known.contains(option.replace("resource ", "group ")));
+        .allMatch(
+            option ->
+                known.contains(option) || known.contains(option.replace("resource ", "group ")));
   }
 
   /**

@@ -28,7 +28,10 @@ final class OptionReference {
     }
     if (!ignored.isEmpty()) {
       paragraphs.add("### Ignored " + scope.label() + " options");
-      paragraphs.add("Drover accepts these options of Pacemaker, but they have no effect: " + quote(ignored) + ".");
+      paragraphs.add(
+          "Drover accepts these options of Pacemaker, but they have no effect: "
+              + quote(ignored)
+              + ".");
     }
     return String.join("\n\n", paragraphs);
   }

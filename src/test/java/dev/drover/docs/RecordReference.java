@@ -14,7 +14,8 @@ final class RecordReference {
 
   static String render(String className) {
     try {
-      String source = Files.readString(Path.of("src/main/java", className.replace('.', '/') + ".java"));
+      String source =
+          Files.readString(Path.of("src/main/java", className.replace('.', '/') + ".java"));
       StringBuilder table = new StringBuilder("| field | content |\n|---|---|\n");
       for (RecordComponent component : Class.forName(className).getRecordComponents()) {
         StoredName stored = component.getAccessor().getAnnotation(StoredName.class);

@@ -58,7 +58,8 @@ final class SchemaReference {
     collectFields("", object, fields);
     StringBuilder table = new StringBuilder("| field | type | meaning |\n|---|---|---|\n");
     fields.forEach(
-        (name, field) -> table.append("| `%s` | %s | %s |\n".formatted(name, type(field), describe(field))));
+        (name, field) ->
+            table.append("| `%s` | %s | %s |\n".formatted(name, type(field), describe(field))));
     return table.toString();
   }
 
@@ -83,7 +84,9 @@ final class SchemaReference {
     if (field.has("oneOf")) {
       return field.get("oneOf").valueStream().map(this::type).collect(Collectors.joining(" or "));
     }
-    return field.has("const") ? "`" + field.get("const") + "`" : field.path("type").asText("string");
+    return field.has("const")
+        ? "`" + field.get("const") + "`"
+        : field.path("type").asText("string");
   }
 
   private String describe(JsonNode field) {
@@ -94,7 +97,11 @@ final class SchemaReference {
     JsonNode values = resolve(field.has("items") ? field.get("items") : field).path("enum");
     // The spellings of a boolean are listed once, with the types.
     if (values.path(0).isTextual()) {
-      sentences.add(values.valueStream().map(JsonNode::asText).collect(Collectors.joining("`, `", "Values: `", "`.")));
+      sentences.add(
+          values
+              .valueStream()
+              .map(JsonNode::asText)
+              .collect(Collectors.joining("`, `", "Values: `", "`.")));
     }
     if (field.has("default")) {
       sentences.add("Default: `" + field.get("default").asText() + "`.");

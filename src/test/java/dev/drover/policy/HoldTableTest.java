@@ -87,7 +87,9 @@ class HoldTableTest {
       }
       table.append('\n');
     }
-    softly.assertThat(table.toString()).isEqualTo(Files.readString(Path.of("src/test/resources/holds-table.txt")));
+    softly
+        .assertThat(table.toString())
+        .isEqualTo(Files.readString(Path.of("src/test/resources/holds-table.txt")));
     softly.assertAll();
   }
 

@@ -1,11 +1,10 @@
 package dev.drover.verification;
 
-import dev.drover.format.yaml.DiagnosticCatalogue;
-import java.util.Locale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.drover.format.InputException;
+import dev.drover.format.yaml.DiagnosticCatalogue;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.fact.AdvisedTimeout;
 import dev.drover.model.fact.Finding;
@@ -21,10 +20,10 @@ import dev.drover.model.fact.WithoutReach;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.StageNames;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests each built-in check with a mistake that it reports, and a similar cluster that it accepts.
  */
 class BuiltInChecksTest {
-  private static final List<DiagnosticCatalogue.Entry> EXPLANATIONS = DiagnosticCatalogue.FINDINGS.read();
+  private static final List<DiagnosticCatalogue.Entry> EXPLANATIONS =
+      DiagnosticCatalogue.FINDINGS.read();
 
   private static final String WEB_SIGNS = ofWeb("x-drover-handover-margin: 5s");
   private static final String DB_SIGNS =
@@ -935,7 +935,9 @@ class BuiltInChecksTest {
                 .map(RuleDescription::name)
                 .filter(name -> !SafeCluster.FIRED_RULES.contains(name)))
         .isEmpty();
-    assertThat(EXPLANATIONS).as("the ids in findings.yaml").extracting(DiagnosticCatalogue.Entry::id)
+    assertThat(EXPLANATIONS)
+        .as("the ids in findings.yaml")
+        .extracting(DiagnosticCatalogue.Entry::id)
         .containsExactlyInAnyOrderElementsOf(
             SafeCluster.verify(text(List.of()), List.of()).checks());
   }

@@ -227,7 +227,8 @@ class VerificationTest {
             "[maintenance-on] at "
                 + file
                 + ":2:3\nhint: run `drover property set maintenance-mode=false`",
-            "not checked: systemd:web", "`drover explain ID`")
+            "not checked: systemd:web",
+            "`drover explain ID`")
         .endsWith("The configuration is valid, with warnings.\n");
     assertThat(run(1, "cluster", "verify", "--strict", "--output-as=json", file.toString()))
         .contains("\"id\" : \"maintenance-on\"", "\"line\" : 2");

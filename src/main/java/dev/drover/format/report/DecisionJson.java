@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a decision and its result as JSON. The structure is stable: members may be added, but
- * never renamed or removed while {@link #FORMAT} stays the same. docs/reference/json.md
- * describes it, and its schema is docs/schema/simulate-output.schema.json.
+ * never renamed or removed while {@link #FORMAT} stays the same. docs/reference/json.md describes
+ * it, and its schema is docs/schema/simulate-output.schema.json.
  */
 public final class DecisionJson {
   /** The version of the structure, which every document contains. */

@@ -38,9 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * Reads the scenarios of feature files. {@code docs/reference/test-steps.md} lists the steps.
- */
+/** Reads the scenarios of feature files. {@code docs/reference/test-steps.md} lists the steps. */
 public final class FeatureReader {
   /** Further scenarios are not read. */
   private static final int MAX_PROBLEMS = 30;

@@ -28,7 +28,8 @@ public final class WarningReport {
                   where,
                   warning.problem(),
                   warning.kind().label(),
-                  hint(warning, isFeature), warning.kind().label()));
+                  hint(warning, isFeature),
+                  warning.kind().label()));
     }
     return texts;
   }

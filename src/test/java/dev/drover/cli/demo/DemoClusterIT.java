@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Runs the demo through a recorded session. Its four processes must start within a minute, so no other
- * test runs meanwhile.
+ * Runs the demo through a recorded session. Its four processes must start within a minute, so no
+ * other test runs meanwhile.
  */
 @Isolated
 @Tag(TestLevel.REAL)

@@ -1,9 +1,9 @@
 package dev.drover.daemon.diagnosis;
 
-import dev.drover.format.yaml.DiagnosticCatalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.format.ShellCommand;
+import dev.drover.format.yaml.DiagnosticCatalogue;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.Remedy;
 import dev.drover.model.problem.RemedyKind;

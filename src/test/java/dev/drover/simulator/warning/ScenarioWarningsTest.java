@@ -1,15 +1,14 @@
 package dev.drover.simulator.warning;
 
-import dev.drover.format.yaml.DiagnosticCatalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.format.InputException;
+import dev.drover.format.yaml.DiagnosticCatalogue;
 import dev.drover.simulator.reader.AnnotatedFeature;
 import dev.drover.simulator.reader.FeatureSentences;
 import dev.drover.simulator.report.TestResult;
 import dev.drover.simulator.scenario.ScenarioWarning;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
