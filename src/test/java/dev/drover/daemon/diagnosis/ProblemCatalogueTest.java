@@ -3,6 +3,7 @@ package dev.drover.daemon.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.format.ShellCommand;
+import dev.drover.format.yaml.DiagnosticCatalogue;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.Remedy;
 import dev.drover.model.problem.RemedyKind;
@@ -18,13 +19,9 @@ import org.junit.jupiter.api.Test;
 /** Checks the ids of problems and the wording of remedies. */
 class ProblemCatalogueTest {
   @Test
-  void referenceListsExactlyTheIds() throws IOException {
-    String page = Files.readString(Path.of("docs/reference/problems.md"));
-    assertThat(
-            Pattern.compile("(?m)^\\| `([a-z-]+)` \\|")
-                .matcher(page)
-                .results()
-                .map(row -> row.group(1)))
+  void everyIdCanBeExplained() {
+    assertThat(DiagnosticCatalogue.PROBLEMS.readIds())
+        .as("the ids in problems.yaml")
         .containsExactlyInAnyOrderElementsOf(
             Stream.of(ProblemId.values()).map(ProblemId::text).toList());
   }

@@ -3,12 +3,12 @@ package dev.drover.simulator.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.format.InputException;
+import dev.drover.format.yaml.DiagnosticCatalogue;
 import dev.drover.simulator.reader.AnnotatedFeature;
 import dev.drover.simulator.reader.FeatureSentences;
 import dev.drover.simulator.report.TestResult;
 import dev.drover.simulator.scenario.ScenarioWarning;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,13 +50,10 @@ class ScenarioWarningsTest {
   }
 
   @Test
-  void everyKindHasACaseAndARowInTheManual() {
+  void everyKindHasACaseAndCanBeExplained() {
     assertThat(warnings.stream().map(ScenarioWarning::kind))
         .contains(ScenarioWarning.Kind.values());
-    for (ScenarioWarning.Kind kind : ScenarioWarning.Kind.values()) {
-      assertThat(Path.of("docs/reference/test-warnings.md"))
-          .content()
-          .contains("| `" + kind.label() + "` |");
-    }
+    assertThat(Stream.of(ScenarioWarning.Kind.values()).map(ScenarioWarning.Kind::label))
+        .containsExactlyInAnyOrderElementsOf(DiagnosticCatalogue.TEST_WARNINGS.readIds());
   }
 }
