@@ -54,7 +54,9 @@ Split brain:
   failed-stop-blocks:
     text: |-
       Fencing is disabled, or a stop has `on-fail: block`. After a stop that fails
-      or hangs, the resource is blocked, and cannot move to another node.
+      or hangs, the resource is blocked, and cannot move to another node. That is
+      intended for a helper with `critical: false` that is colocated with another
+      service, so it is reported only if a constraint makes others wait for it.
   failed-stop-ignored:
     severity: [danger]
     text: |-

@@ -95,7 +95,7 @@ public final class SkipWaitHandler {
   }
 
   private static String warnOf(HandoverWait wait) {
-    return "%s. Without that block it may sign again what it has signed on another node, and the network may take its stake.%nhint: if the key has never signed, or you have copied its record of signatures to %s, add `--accept-double-signing`; see docs/handover.md"
+    return "%s. Without that block it may sign again what it has signed on another node, and the network may take its stake.%nhint: if the key has never signed, or you have copied its record of signatures to %s, add `--accept-double-signing`; see docs/validator.md"
         .formatted(wait.describe(), wait.node());
   }
 }
