@@ -32,9 +32,10 @@ resources:
     operations: {monitor: 10s, start: {timeout: 100s}, stop: {timeout: 100s}}
     checks:
       block: {http: "http://127.0.0.1:9000/api/v3", block-time: icon, interval: 5s, advances-within: 30s}
+  # A power switch whose outlets have the names of the nodes.
   - primitive: outlets
     agent: stonith:fence_apc_snmp
-    parameters: {ip: 192.0.2.200, pcmk_host_map: "node1:1;node2:2"}
+    parameters: {ip: 192.0.2.200, pcmk_host_list: "node1,node2"}
     options: {failure-timeout: 2min}
     operations: {monitor: 1min}
 

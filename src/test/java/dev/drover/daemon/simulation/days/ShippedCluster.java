@@ -36,7 +36,9 @@ enum ShippedCluster {
   POSTGRESQL_PAIR("scenarios/postgresql-pair/cluster.yaml", Service.DATABASE),
   HAPROXY(
       "scenarios/haproxy/cluster.yaml",
-      new Service(List.of("haproxy", "address"), "address", "haproxy"));
+      new Service(List.of("haproxy", "address"), "address", "haproxy")),
+  // The saved trials of readiness depend on the positions of the constants above.
+  README("scenarios/validator/cluster.yaml", Service.unit("validator", "follower"));
 
   /**
    * The service of a cluster.
@@ -90,7 +92,7 @@ enum ShippedCluster {
   }
 
   boolean isValidator() {
-    return compareTo(ROLE_COMMANDS) <= 0;
+    return compareTo(ROLE_COMMANDS) <= 0 || this == README;
   }
 
   Setup setup(long seed) {
