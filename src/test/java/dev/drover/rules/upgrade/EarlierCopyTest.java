@@ -99,7 +99,7 @@ class EarlierCopyTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"})
+  @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"})
   void uneditedCopyBecomesAnEmptyPolicy(String version) {
     CopyConversion.Result result = CopyConversion.convert(copyOf(version), BUILT_IN);
 
