@@ -78,9 +78,10 @@ unlock() {
   exec 9>&-
 }
 
-# identifies files by the time of their last change, because packages keep the time of their build
+# identifies files by the time of their last change, because packages keep the time of their build. The time is in seconds
+# since 1970, so that it depends on neither the time zone nor the locale
 identity() {
-  stat -L -c '%z %s %i' "$@" | paste -sd' ' -
+  LC_ALL=C stat -L -c '%.9Z %s %i' "$@" | paste -sd' ' -
 }
 
 is_archived() {
@@ -101,10 +102,17 @@ dump() {
   fi >/dev/null 2>&1 && [ -s "$archive.part" ] && mv -f "$archive.part" "$archive"
 }
 
+# The old archive stays until the new one is complete. An attempt that a signal has ended is repeated by the next command
 create_archive() {
-  rm -f "$archive" "$daemon_archive"
-  dump || :
+  rm -f "$archived" "$archive.part"
+  dumped=0
+  dump || dumped=$?
   rm -f "$archive.list" "$archive.part"
+  case $dumped in
+    0) rm -f "$daemon_archive" ;;
+    129 | 130 | 143) return 0 ;; # SIGHUP, SIGINT and SIGTERM
+    *) rm -f "$archive" "$daemon_archive" ;;
+  esac
   identity "$jar" "$java" >"$archived"
 }
 
@@ -244,7 +252,10 @@ update_archive() {
   fi
   if [ -w "$cache" ] && ! is_archived; then
     lock
-    is_archived || create_archive
+    if ! is_archived; then
+      echo "drover: preparing for quick starts (once, and after a change of Drover or Java) ..." >&2
+      create_archive
+    fi
     unlock
   fi
 }

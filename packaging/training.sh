@@ -37,6 +37,8 @@ train() {
 train_fully() {
   ! is_archived || [ ! -e "$daemon_archive" ] || return 0
   if ! is_archived; then
+    # if this is interrupted, the next command creates the short archive
+    trap '[ -e "$archive" ] || rm -f "$archived"; exit 1' HUP INT TERM
     rm -f "$archive" "$daemon_archive"
     identity "$jar" "$java" >"$archived"
   fi

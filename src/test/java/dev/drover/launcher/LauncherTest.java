@@ -1,5 +1,7 @@
 package dev.drover.launcher;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -34,6 +36,7 @@ class LauncherTest {
       echo "$*" >>"${0%/bin/java}/calls"
       for argument; do
         case $argument in
+          -Xshare:dump) [ ! -e "${0%/bin/java}/interruption" ] || . "${0%/bin/java}/interruption" ;;
           *Training) [ ! -e "${0%/bin/java}/broken-${argument##*.}" ] || exit 1 ;;
           -version) echo 'openjdk version "VERSION"' >&2; exit 0 ;;
           -XX:SharedArchiveFile=*.part | -XX:AOTCacheOutput=*) [ -e "${0%/bin/java}/broken" ] || echo classes >"${argument#*=}" ;;
@@ -65,6 +68,7 @@ class LauncherTest {
 
   @Test
   void firstStartCreatesAnArchiveThatLaterStartsUse() throws Exception {
+    assertThat(start("rules")).startsWith("drover: preparing for quick starts").hasLineCount(1);
     assertEquals("", start("rules"));
     assertTrue(Files.exists(archive()));
     assertEquals(1, archiveAttempts());
@@ -72,6 +76,29 @@ class LauncherTest {
     assertEquals(1, archiveAttempts());
     assertTrue(lastCall().contains("-XX:SharedArchiveFile=" + archive()), lastCall());
     assertTrue(lastCall().endsWith("drover.jar rules"), lastCall());
+  }
+
+  @Test
+  void anotherTimeZoneKeepsTheArchive() throws Exception {
+    start(Path.of("env"), "TZ=UTC0", home + "/drover", "rules");
+    start(Path.of("env"), "TZ=EST5", home + "/drover", "rules");
+
+    assertEquals(1, archiveAttempts());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kill -KILL $PPID; exit 1", "kill -TERM $$"})
+  void interruptedRebuildKeepsTheOldArchiveAndIsRepeated(String interruption) throws Exception {
+    start("rules");
+    createJar(Instant.now().plusSeconds(60));
+    Path script = Files.writeString(javaHome.resolve("interruption"), interruption);
+    start("rules");
+    assertThat(archive()).exists();
+
+    Files.delete(script);
+    start("rules");
+    start("rules");
+    assertEquals(3, archiveAttempts());
   }
 
   @Test
