@@ -91,6 +91,8 @@ class OrdinaryDaysTest {
         "validator-pair:bystander-cannot-start+3+move",
         // The follower fails while a switchover waits for its next block.
         "witnessed-pair:lagging-backup+24+switchover-to-broken-backup",
+        // The healthy service moves, so that another one of equal priority has a node.
+        "failover-reserve:standby-active+1+bystander-cannot-start",
         // The only voter loses its own network.
         "haproxy:full-disk-active+24+switch-20s"
       })
@@ -108,6 +110,15 @@ class OrdinaryDaysTest {
         Story.parse("seed 1, file scenarios/postgresql/cluster.yaml\n" + steps.replace(';', '\n'));
 
     assertEquals(Optional.of(guarantee), story.run(line -> {}).map(found -> found.guarantee));
+  }
+
+  @Test
+  void moveThatDoesNotLetBothServicesRunIsAViolation() {
+    Story day = DayPlan.parse("failover-reserve:standby-active+1+bystander-cannot-start").story(0);
+    Story story = Story.parse(day.toString().strip() + "\n26s agent-fails host start:db for 45s");
+
+    assertThat(story.run(line -> {}).orElseThrow())
+        .hasMessageContaining("stopped for db, but they do not both run");
   }
 
   @Test
