@@ -27,7 +27,7 @@ public final class RevertCheck implements Callable<Integer> {
 
   private enum Result {
     DETECTED("its test fails without the fix, as expected"),
-    OUTDATED("skipped: the patch no longer applies or compiles; update it"),
+    OUTDATED("error: the patch no longer applies or compiles; update it"),
     UNDETECTED("error: its test passes without the fix"),
     FAILS_WITH_FIX("error: its test fails even with the fix"),
     NOT_RUN("error: its test could not run without the fix");
@@ -60,9 +60,9 @@ public final class RevertCheck implements Callable<Integer> {
       print(file + ": " + result.text);
     }
     int detected = Collections.frequency(results, Result.DETECTED);
-    int skipped = Collections.frequency(results, Result.OUTDATED);
-    print("%d reverts, %d detected, %d skipped".formatted(results.size(), detected, skipped));
-    return detected > 0 && detected + skipped == results.size() ? 0 : 1;
+    int outdated = Collections.frequency(results, Result.OUTDATED);
+    print("%d reverts, %d detected, %d outdated".formatted(results.size(), detected, outdated));
+    return detected > 0 && detected == results.size() ? 0 : 1;
   }
 
   private Result check(Revert revert) throws Exception {

@@ -1,5 +1,12 @@
 package dev.drover.daemon.simulation.reverts;
 
+import picocli.CommandLine;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Tag;
+import dev.drover.levels.TestLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -16,5 +23,22 @@ class RevertTest {
           .as(file.toString())
           .doesNotThrowAnyException();
     }
+  }
+
+  @Test
+  @Tag(TestLevel.REAL)
+  void outdatedPatchFailsTheCheckAlthoughAnotherIsDetected(@TempDir Path directory) throws IOException {
+    Path current = Revert.files().get(0);
+    String ofMovedFile = Files.readString(current).replace("+++ b/src/", "+++ b/moved/");
+    Path outdated = Files.writeString(directory.resolve("outdated.patch"), ofMovedFile);
+    StringWriter output = new StringWriter();
+
+    int exitCode =
+        new CommandLine(new RevertCheck())
+            .setOut(new PrintWriter(output))
+            .execute(current.toString(), outdated.toString());
+
+    assertThat(output.toString()).contains("2 reverts, 1 detected, 1 outdated");
+    assertThat(exitCode).isEqualTo(1);
   }
 }
