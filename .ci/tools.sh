@@ -26,8 +26,23 @@ install_missing() {
 
 # Installs the programs that the tests of the level `real` need. The package prometheus contains promtool.
 install_test_tools() {
-  install_missing chromium dbus fence-agents iproute2 pacemaker pacemaker-cli-utils pcs postgresql-15 procps prometheus python3 \
+  install_missing chromium dbus fence-agents iproute2 pacemaker pacemaker-cli-utils patch pcs postgresql-15 procps prometheus python3 \
     resource-agents resource-agents-paf systemd
+}
+
+install_lab() {
+  src/test/lab/install
+  install_missing dbus debootstrap fence-agents ipmitool kmod openipmi prometheus systemd
+}
+
+# Runs a script of the lab or of the packages. Such a script exits with 0 if it cannot run on this machine, which must fail a job.
+run_unskipped() {
+  mkdir -p target
+  "$@" | tee target/last-script.log
+  if grep -q '^skipped: ' target/last-script.log; then
+    echo "error: \`$*\` was skipped" >&2
+    return 69
+  fi
 }
 
 # Debian 12 has no Ruff, so it comes from conda-forge if micromamba is installed, and otherwise from PyPI.

@@ -3,7 +3,7 @@ import os
 import re
 import shutil
 import statistics
-import sys
+import subprocess
 from pathlib import Path
 
 from results import HOME, MeasurementError, run, spread, table
@@ -42,15 +42,7 @@ class Release:
 
 def build_last_release():
     """Returns a built checkout of the last release in releases.sh."""
-    version, commit = list(RELEASES.items())[-1]
-    checkout = FOLDER / f"checkout-{version}"
-    if not (checkout / "target/drover.jar").exists():
-        print(f"release: building {version} in {checkout}", file=sys.stderr)
-        shutil.rmtree(checkout, ignore_errors=True)
-        run("git", "clone", "--quiet", "--shared", "--no-checkout", HOME, checkout)
-        run("git", "-C", checkout, "checkout", "--quiet", "--detach", commit)
-        run(checkout / "drover", "--version")
-    return checkout
+    return Path(subprocess.check_output([HOME / "src/test/releases/build-last"], text=True).strip())
 
 
 class Comparison:
