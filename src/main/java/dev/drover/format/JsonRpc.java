@@ -1,13 +1,25 @@
 package dev.drover.format;
 
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.List;
 import java.util.Optional;
 
 /** Recognizes the requests and errors of JSON-RPC, whose servers report errors with status 200. */
 public final class JsonRpc {
-  private static final String ERROR = "/error";
+  private static final String CODE = "/code";
 
   /** The number of responses in a batch that are examined. */
   private static final int MAX_BATCH_SIZE = 20;
+
+  private static final List<String> ERRORS =
+      Stream.concat(
+              Stream.of("/error"), IntStream.range(0, MAX_BATCH_SIZE).mapToObj(i -> "/" + i + "/error"))
+          .toList();
+
+  /** The places in a response that {@link #findError} reads. */
+  public static final List<String> POINTERS =
+      ERRORS.stream().flatMap(error -> Stream.of(error, error + CODE)).toList();
 
   private JsonRpc() {}
 
@@ -18,24 +30,19 @@ public final class JsonRpc {
 
   /** Describes the first error in a response by its code. The server's message is left out. */
   public static Optional<String> findError(String response) {
-    if (!response.stripLeading().startsWith("[")) {
-      return findError(response, ERROR);
-    }
-    Optional<String> error = Optional.empty();
-    for (int i = 0; i < MAX_BATCH_SIZE && error.isEmpty(); i++) {
-      error = findError(response, "/" + i + ERROR);
-    }
-    return error;
+    JsonScanner scanner = JsonScanner.of(response, POINTERS);
+    return ERRORS.stream()
+        .filter(error -> scanner.find(error).isPresent())
+        .findFirst()
+        .map(error -> describe(scanner, error));
   }
 
-  private static Optional<String> findError(String response, String pointer) {
-    if (!JsonValues.contains(response, pointer)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        JsonValues.find(response, pointer + "/code")
-            .filter(code -> code.matches("-?\\d{1,10}"))
-            .map(code -> "the response is the JSON-RPC error " + code)
-            .orElse("the response is a JSON-RPC error"));
+  private static String describe(JsonScanner response, String error) {
+    return response
+        .find(error + CODE)
+        .map(JsonScanner.Value::text)
+        .filter(code -> code.matches("-?\\d{1,10}"))
+        .map(code -> "the response is the JSON-RPC error " + code)
+        .orElse("the response is a JSON-RPC error");
   }
 }

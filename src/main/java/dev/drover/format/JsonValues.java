@@ -1,5 +1,7 @@
 package dev.drover.format;
 
+import dev.drover.format.JsonScanner.Value;
+import dev.drover.format.JsonScanner.Type;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.filter.FilteringParserDelegate;
@@ -33,35 +35,20 @@ public final class JsonValues {
    * number keeps its digits.
    */
   public static Optional<String> find(String json, String pointer) {
-    return findToken(json, pointer).filter(token -> token.type.isScalarValue()).map(Token::text);
+    return scan(json, pointer).filter(value -> value.type() != Type.CONTAINER).map(Value::text);
   }
 
   /** Returns whether a number is at a JSON pointer. */
   public static boolean containsNumber(String json, String pointer) {
-    return findToken(json, pointer).filter(token -> token.type.isNumeric()).isPresent();
+    return scan(json, pointer).filter(value -> value.type() == Type.NUMBER).isPresent();
   }
 
   /** Returns whether anything but null is at a JSON pointer. */
   public static boolean contains(String json, String pointer) {
-    return findToken(json, pointer).isPresent();
+    return scan(json, pointer).isPresent();
   }
 
-  private record Token(JsonToken type, String text) {}
-
-  /** Skips everything else, which can be megabytes of transactions. */
-  private static Optional<Token> findToken(String json, String pointer) {
-    try (JsonParser parser =
-        new FilteringParserDelegate(
-            JSON.createParser(json),
-            new JsonPointerBasedFilter(pointer),
-            TokenFilter.Inclusion.ONLY_INCLUDE_ALL,
-            false)) {
-      JsonToken type = parser.nextToken();
-      return type == null || type == JsonToken.VALUE_NULL
-          ? Optional.empty()
-          : Optional.of(new Token(type, parser.getText()));
-    } catch (IOException invalid) {
-      return Optional.empty();
-    }
+  private static Optional<Value> scan(String json, String pointer) {
+    return JsonScanner.of(json, List.of(pointer)).find(pointer);
   }
 }

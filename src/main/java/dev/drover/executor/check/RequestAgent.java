@@ -1,5 +1,6 @@
 package dev.drover.executor.check;
 
+import dev.drover.transport.http.ResponseBody;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
@@ -24,6 +25,11 @@ import org.jspecify.annotations.Nullable;
 public final class RequestAgent implements ResourceAgent {
   public static final AgentId ID = new AgentId("check", null, "request");
 
+  /** The result of a call that has succeeded, but whose response is too large to be read. */
+  static final OperationResult TOO_LARGE =
+      new OperationResult(OperationResult.DONE, 0,
+          "the response exceeds %d MiB, so it gives no value".formatted(ResponseBody.MAX_BYTES >> 20));
+
   private final ProgramRunner programs;
   private final EndpointClient endpoints;
 
@@ -45,16 +51,7 @@ public final class RequestAgent implements ResourceAgent {
       AgentResult refusal = AgentResult.notSupported("only a daemon runs checks");
       return ResourceAgent.completeWithoutRunning(refusal, whenEnded);
     } else if (command != null) {
-      // All users can read arguments, but not the environment.
-      List<String> shell = List.of("/bin/sh", "-ec", "eval \"$DROVER_COMMAND\"");
-      Map<String, String> environment = Map.of("PATH", Program.PATH, "DROVER_COMMAND", command);
-      Program program = new Program(shell, environment, "", call.timeout());
-      return programs.start(
-              program,
-              end ->
-                  whenEnded.accept(
-                      maskArguments(AgentResult.fromProgramResult(call, end), command)))
-          ::cancel;
+      return runCommand(call, command, whenEnded);
     }
     CheckSecrets secrets = CheckSecrets.read(call.parameters());
     if (secrets.problem() != null) {
@@ -65,14 +62,28 @@ public final class RequestAgent implements ResourceAgent {
     return endpoints.send(check, outcome -> whenEnded.accept(toResult(outcome, secrets)))::run;
   }
 
-  private static AgentResult maskArguments(AgentResult result, String command) {
-    return result.errorOutput().isEmpty()
-        ? result
-        : result.withOutput(
-            result.output(), Secrets.ofCommand(command).maskText(result.errorOutput()));
+  private RunningCall runCommand(AgentCall call, String command, Consumer<AgentResult> whenEnded) {
+    // All users can read arguments, but not the environment.
+    List<String> shell = List.of("/bin/sh", "-ec", "eval \"$DROVER_COMMAND\"");
+    Map<String, String> environment = Map.of("PATH", Program.PATH, "DROVER_COMMAND", command);
+    ResponseBody body = new ResponseBody(new CheckConfig(call.resource(), call.parameters()));
+    return programs.start(
+            new Program(shell, environment, "", call.timeout(), body::add),
+            end -> whenEnded.accept(toResult(AgentResult.fromProgramResult(call, end), body, command)))
+        ::cancel;
+  }
+
+  private static AgentResult toResult(AgentResult end, ResponseBody body, String command) {
+    String errors = end.errorOutput().isEmpty() ? "" : Secrets.ofCommand(command).maskText(end.errorOutput());
+    return body.isTooLarge() && findProblem(end) == null
+        ? end.withResult(TOO_LARGE).withOutput("", errors)
+        : end.withOutput(body.text(), errors);
   }
 
   private static AgentResult toResult(EndpointClient.Outcome outcome, CheckSecrets secrets) {
+if (outcome.isTooLarge()) {
+return new AgentResult(TOO_LARGE, "", Duration.ZERO);
+}
     String problem = outcome.problem();
     return problem == null
         ? AgentResult.completed(0, "", Duration.ZERO).withOutput(outcome.body(), outcome.detail())

@@ -153,7 +153,7 @@ public final class ResourceChecks {
     private @Nullable BigDecimal lastValue;
     private Duration advancedAt = startTime;
     private Stall stall;
-    private final Lag lag;
+    private Lag lag;
     private int failures;
     private int failuresInStartup;
     private int successes;
@@ -180,6 +180,10 @@ public final class ResourceChecks {
     }
 
     private void evaluate(CheckReading reading) {
+if (reading.equals(CheckReading.TOO_LARGE) && !isCancelled) {
+suspend(reading.detail());
+return;
+}
       detail = reading.detail();
       BigDecimal value = reading.value();
       if (value == null || isCancelled) {
@@ -213,6 +217,18 @@ public final class ResourceChecks {
               finishRun(isOwn ? problem : null, false);
             });
       }
+    }
+
+    /** Ends a run that says nothing. The value's progress is judged anew from the next one on. */
+    private void suspend(String reason) {
+      advancedAt = host.timer().now();
+      stall = new Stall(check);
+      lag = new Lag(host, check);
+      failures = hasFailed() ? failures : 0;
+      failuresInStartup = 0;
+      journal.runEnded(reason, "");
+      latest = new LatestRun(hasFailed() ? Verdict.FAILED : Verdict.PENDING, null, reason);
+      scheduleNextRun();
     }
 
     private @Nullable String describeLag() {

@@ -1,5 +1,8 @@
 package dev.drover.executor.process;
 
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import java.nio.ByteBuffer;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
@@ -39,8 +42,8 @@ final class ProcessWaiter {
     this.process = process;
     this.limits = limits;
     this.isCancelled = isCancelled;
-    this.output = new CapturedOutput(process.getInputStream(), limits.maxOutputBytes());
-    this.errors = new CapturedOutput(process.getErrorStream(), limits.maxOutputBytes());
+    this.output = new CapturedOutput(process.getInputStream(), limits.maxOutputBytes(), program.outputReader());
+    this.errors = new CapturedOutput(process.getErrorStream(), limits.maxOutputBytes(), null);
     Duration timeout = Collections.min(List.of(program.timeout(), ProcessLimits.MAX_TIMEOUT));
     this.nextDeadline = startNanos + timeout.toNanos();
     // This does not block, because the pipe is empty and can hold it all.
@@ -74,7 +77,7 @@ final class ProcessWaiter {
     long pause = MIN_PAUSE_NANOS;
     boolean hasGivenUp = false;
     while (!hasGivenUp && !process.waitFor(pause, TimeUnit.NANOSECONDS)) {
-      boolean printed = output.readAvailable() | errors.readAvailable();
+      boolean printed = output.drain() | errors.readAvailable();
       hasGivenUp = terminateIfDue();
       long nextPause = printed ? MIN_PAUSE_NANOS : Math.min(MAX_PAUSE_NANOS, pause * 2);
       pause = Math.max(1, Math.min(nextPause, nextDeadline - System.nanoTime()));
@@ -106,14 +109,28 @@ final class ProcessWaiter {
   private static final class CapturedOutput {
     private static final int BUFFER_BYTES = 16 * 1024;
 
+/** Enough reads to empty the largest pipe. */
+private static final int MAX_READS = 128;
+
     private final InputStream stream;
     private final int maxBytes;
+private final @Nullable Consumer<ByteBuffer> reader;
     private final ByteArrayOutputStream captured = new ByteArrayOutputStream();
     private final byte[] buffer = new byte[BUFFER_BYTES];
 
-    CapturedOutput(InputStream stream, int maxBytes) {
+    CapturedOutput(InputStream stream, int maxBytes, @Nullable Consumer<ByteBuffer> reader) {
+this.reader = reader;
       this.stream = stream;
       this.maxBytes = maxBytes;
+    }
+
+    /** Empties the pipe, unless it is refilled as quickly. Returns false if it was empty. */
+    boolean drain() {
+      int reads = 0;
+      while (reads < MAX_READS && readAvailable()) {
+        reads++;
+      }
+      return reads > 0;
     }
 
     /** Reads what is available now. Returns false if there was nothing. */
@@ -129,7 +146,10 @@ final class ProcessWaiter {
           }
           int count = stream.read(buffer, 0, Math.min(available, BUFFER_BYTES));
           captured.write(buffer, 0, Math.max(0, Math.min(count, maxBytes - captured.size())));
-          return count > 0;
+if (reader != null && count > 0) {
+reader.accept(ByteBuffer.wrap(buffer, 0, count));
+}
+return count > 0;
         } catch (IOException closed) {
           return false;
         }
@@ -141,7 +161,7 @@ final class ProcessWaiter {
      * ever.
      */
     void finish() {
-      while (captured.size() < maxBytes && readAvailable()) {}
+      drain();
       try {
         stream.close();
       } catch (IOException closed) {

@@ -1,5 +1,7 @@
 package dev.drover.executor.process;
 
+import org.jspecify.annotations.Nullable;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,12 +40,17 @@ public interface ProgramRunner {
    * @param environment the variables of the program; it inherits only the {@link SiteVariables}
    * @param input the standard input
    * @param timeout after this time, all processes of the program are terminated
+   * @param outputReader receives all standard output in parts, also what the result does not keep
    */
   record Program(
-      List<String> command, Map<String, String> environment, String input, Duration timeout) {
+      List<String> command, Map<String, String> environment, String input, Duration timeout, @Nullable Consumer<ByteBuffer> outputReader) {
     /** The search path for the programs that agents call; the same as that of systemd's units. */
     public static final String PATH =
         "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+    public Program(List<String> command, Map<String, String> environment, String input, Duration timeout) {
+      this(command, environment, input, timeout, null);
+    }
 
     /** Returns a program without input whose only variable is the search path. */
     public static Program of(List<String> command, Duration timeout) {

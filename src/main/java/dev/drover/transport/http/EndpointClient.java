@@ -41,9 +41,14 @@ public final class EndpointClient implements AutoCloseable {
    *
    * @param problem what went wrong, without any text of the server; null if nothing did
    * @param detail more about the result, which may quote a certificate or a header; may be empty
-   * @param body only its beginning, unless the check reads a value from it
+   * @param body see {@link ResponseBody#text}
+   * @param isTooLarge whether the response was complete, but too large to be read
    */
-  public record Outcome(@Nullable String problem, String detail, String body) {}
+  public record Outcome(@Nullable String problem, String detail, String body, boolean isTooLarge) {
+    Outcome(@Nullable String problem, String detail, String body) {
+      this(problem, detail, body, false);
+    }
+  }
 
   private final EventLoopGroup loop =
       new MultiThreadIoEventLoopGroup(

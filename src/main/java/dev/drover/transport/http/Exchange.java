@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 /** One request of a check, with its response. On the event loop only, except for {@link #fail}. */
 @SuppressWarnings("FutureReturnValueIgnored") // Failures arrive as events of the channel.
 final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
-  /** A block with a megabyte of transactions takes several as JSON. */
-  private static final int MAX_BODY_BYTES = 8 << 20;
+  /** After this much of a body that the check does not need, its end is not awaited. */
+  private static final int MAX_UNNEEDED_BYTES = 8 << 20;
 
   /** How much is kept of a body that only people read. */
   private static final int MAX_EXCERPT_BYTES = 4096;
@@ -37,9 +37,7 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
   final CompletableFuture<Outcome> result = new CompletableFuture<>();
 
   private final CheckConfig check;
-  private final boolean needsBody;
-  private final ByteArrayOutputStream body = new ByteArrayOutputStream();
-  private long bodyLength;
+  private final ResponseBody body;
 
   /** The final response; null until its headers have arrived. */
   private volatile @Nullable HttpResponse response;
@@ -50,7 +48,7 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
 
   Exchange(CheckConfig check) {
     this.check = check;
-    needsBody = check.readsResponse() || JsonRpc.isRequest(check.requestBody().orElse(""));
+    body = new ResponseBody(check);
   }
 
   void connecting() {
@@ -116,17 +114,13 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
 
   private void readBody(int status, HttpContent content) {
     boolean isAccepted = check.acceptsStatus(status);
-    bodyLength += content.content().readableBytes();
-    if ((needsBody && isAccepted) || body.size() < MAX_EXCERPT_BYTES) {
-      body.writeBytes(ByteBufUtil.getBytes(content.content()));
-    }
+    body.add(content.content().nioBuffer());
     boolean hasEnded =
         content instanceof LastHttpContent
-            || bodyLength > (isAccepted ? MAX_BODY_BYTES : MAX_EXCERPT_BYTES);
-    if (needsBody && bodyLength > MAX_BODY_BYTES) {
-      fail(new CheckFailure("the response exceeds " + MAX_BODY_BYTES + " bytes", ""));
-    } else if (hasEnded && isAccepted) {
-      result.complete(new Outcome(null, "HTTP status " + status, bodyText()));
+            || (!isAccepted && body.length() > MAX_EXCERPT_BYTES)
+            || (!body.isNeeded() && body.length() > MAX_UNNEEDED_BYTES);
+    if (hasEnded && isAccepted) {
+      result.complete(new Outcome(null, "HTTP status " + status, body.text(), body.isTooLarge()));
     } else if (hasEnded) {
       failIfStatusIsRejected();
     }
@@ -153,14 +147,14 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
   /** Ends the request. A status that is not accepted says more than whatever has followed it. */
   void fail(CheckFailure failure) {
     failIfStatusIsRejected();
-    result.complete(new Outcome(failure.getMessage(), failure.detail(), bodyText()));
+    result.complete(new Outcome(failure.getMessage(), failure.detail(), body.text()));
   }
 
   private void failIfStatusIsRejected() {
     HttpResponse received = response;
     if (received != null && !check.acceptsStatus(received.status().code())) {
       result.complete(
-          new Outcome("HTTP status " + received.status().code(), explain(received), bodyText()));
+          new Outcome("HTTP status " + received.status().code(), explain(received), body.text()));
     }
   }
 
@@ -175,9 +169,5 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
     return status == 401
         ? "the server wants other credentials; check `user` and `password`, or `token`"
         : "";
-  }
-
-  private String bodyText() {
-    return body.toString(StandardCharsets.UTF_8);
   }
 }

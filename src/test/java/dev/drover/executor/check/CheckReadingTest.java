@@ -1,5 +1,6 @@
 package dev.drover.executor.check;
 
+import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.executor.process.LocalProgramRunner;
@@ -51,11 +52,14 @@ class CheckReadingTest {
         "web",
         new CheckConfig("up", settings),
         reading::complete);
-    return reading
-        .thenApply(
-            each ->
-                each.problem() != null ? each.problem() : Objects.toString(each.value(), "passed"))
-        .orTimeout(1, TimeUnit.MINUTES);
+    return reading.thenApply(CheckReadingTest::describe).orTimeout(1, TimeUnit.MINUTES);
+  }
+
+  private static String describe(CheckReading reading) {
+    if (reading.equals(CheckReading.TOO_LARGE)) {
+      return "too large";
+    }
+    return reading.problem() != null ? reading.problem() : Objects.toString(reading.value(), "passed");
   }
 
   private static ServerSocket listen() throws IOException {
@@ -94,8 +98,6 @@ class CheckReadingTest {
         .isEqualTo("the response has no JSON value at /result");
     assertThat(answer(OK + "[".repeat(50_000)))
         .isEqualTo("the response has no JSON value at /result");
-    assertThat(answer(OK + " ".repeat((8 << 20) + 1)))
-        .isEqualTo("the response exceeds 8388608 bytes");
     assertThat(answer("HTTP/1.1 302 Found\r\nLocation: /\r\n\r\n")).isEqualTo("HTTP status 302");
     assertThat(answer("HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n{\"result\": 1}"))
         .contains("without a complete response");
@@ -228,5 +230,41 @@ class CheckReadingTest {
         .isEqualTo("the value is not `yes`");
     assertThat(take("command", "false; true").join()).isEqualTo("exit code 1");
     assertThat(take("command", "exec sleep 60", "timeout", "100ms").join()).isEqualTo("timed out");
+  }
+
+  @Test
+  void readsTheTimeAndHeightOfBlocksWithArbitraryTransactions(@TempDir Path directory) throws IOException {
+    for (int seed = 0; seed < 24; seed++) {
+      GeneratedBlock block = new GeneratedBlock(seed);
+      String command = "cat " + Files.writeString(directory.resolve("block.json"), block.json);
+
+      assertThat(List.of(
+              answer(OK + block.json, "block-time", "icon"),
+              take("command", command, "block-time", "icon", "value", "/result/time_stamp").join(),
+              answer(OK + block.json, "post", "{}", "value", "/result/height", "attribute", "a"),
+              answer(OK + block.json, "post", "{\"method\": \"icx_getLastBlock\"}")))
+          .as("seed %d", seed)
+          .containsExactly("" + block.timeMillis, "" + block.timeMillis, "" + block.height, "passed");
+    }
+  }
+
+  @Test
+  void readsTheRecordedBlockWithANestedTransaction() throws IOException {
+    String block = Files.readString(Path.of("src/test/resources/icon/block-with-nested-data.json"));
+
+    assertThat(answer(OK + block, "block-time", "icon")).isEqualTo("1798982275658");
+  }
+
+  @Test
+  void onlyACompleteResponseIsTooLarge() throws IOException {
+    String body = "{\"result\": 7}" + " ".repeat(64 << 20);
+    String command = "head -c 65M /dev/zero";
+
+    assertThat(answer(OK + body)).isEqualTo("too large");
+    assertThat(answer("HTTP/1.1 200 OK\r\nContent-Length: 99999999\r\n\r\n" + body))
+        .contains("without a complete response");
+    assertThat(take("command", command, "attribute", "a").join()).isEqualTo("too large");
+    assertThat(take("command", command + "; false", "attribute", "a").join()).isEqualTo("exit code 1");
+    assertThat(take("command", "yes", "attribute", "a", "timeout", "1s").join()).isEqualTo("timed out");
   }
 }
