@@ -1,9 +1,9 @@
 package dev.drover.format;
 
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Recognizes the requests and errors of JSON-RPC, whose servers report errors with status 200. */
 public final class JsonRpc {
@@ -14,7 +14,8 @@ public final class JsonRpc {
 
   private static final List<String> ERRORS =
       Stream.concat(
-              Stream.of("/error"), IntStream.range(0, MAX_BATCH_SIZE).mapToObj(i -> "/" + i + "/error"))
+              Stream.of("/error"),
+              IntStream.range(0, MAX_BATCH_SIZE).mapToObj(i -> "/" + i + "/error"))
           .toList();
 
   /** The places in a response that {@link #findError} reads. */

@@ -1,15 +1,10 @@
 package dev.drover.format;
 
-import dev.drover.format.JsonScanner.Value;
-import dev.drover.format.JsonScanner.Type;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.filter.FilteringParserDelegate;
-import com.fasterxml.jackson.core.filter.JsonPointerBasedFilter;
-import com.fasterxml.jackson.core.filter.TokenFilter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.drover.format.JsonScanner.Type;
+import dev.drover.format.JsonScanner.Value;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

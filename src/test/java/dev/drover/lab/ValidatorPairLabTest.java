@@ -36,6 +36,17 @@ class ValidatorPairLabTest {
   }
 
   @Test
+  @Timeout(30 * 60)
+  @Tag(TestLevel.LAB)
+  void dockerStartsNoGuardedValidatorAfterAPowerLoss() throws Exception {
+    assumeTrue(
+        System.getProperty(SYSTEM_PROPERTY) != null, "not asked for with -D" + SYSTEM_PROPERTY);
+    Result result = LabProgram.run(Map.of(), "validator-pair", "--containers");
+    LabProgram.skipIfLabCannotRun(result);
+    assertEquals(0, result.exitCode(), result.output());
+  }
+
+  @Test
   @Tag(TestLevel.REAL)
   void rejectsAnUnknownOption() throws Exception {
     Result result = LabProgram.run(Map.of(), "validator-pair", "--earthquake");

@@ -401,6 +401,9 @@ class BuiltInChecksTest {
               .butNot("systemd:web => systemd:peertube"),
           reports("signer-without-handover", "web", ofWeb("x-drover-other-signer-exit-codes: 2"))
               .butNot(WEB_SIGNS),
+          reports("protection-absent", "web", WEB_SIGNS)
+              .butNot(ofWeb("x-drover-handover-margin: 5s, x-drover-refuse-foreign-starts: true"))
+              .butNot(),
           reports("handover-margin-invalid", "web", ofWeb("x-drover-handover-margin: 0s"))
               .butNot(WEB_SIGNS),
           reports("handover-without-follower", "web", WEB_SIGNS, checkOfWeb("block-time: icon"))
@@ -787,6 +790,7 @@ class BuiltInChecksTest {
                   "unit-hides-containers",
                   "web",
                   unit("oneshot", "/usr/bin/docker compose -f x.yml up -d", "", 0))
+              .unless(ofWeb("x-drover-refuse-foreign-starts: true"))
               .butNot(unit("simple", "/usr/bin/docker run web", "", 0))
               .butNot(unit("oneshot", "/usr/sbin/nft -f /etc/docker.nft", "", 0)),
           reports("unit-hides-containers", "web", unit("oneshot", "/opt/up", "docker stop web", 0))

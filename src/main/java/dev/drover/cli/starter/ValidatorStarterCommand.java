@@ -1,5 +1,6 @@
 package dev.drover.cli.starter;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -10,14 +11,15 @@ abstract class ValidatorStarterCommand extends StarterCommand {
   @Option(
       names = "--unit",
       paramLabel = "NAME",
-      description = "The systemd service that signs (default: validator).")
+      description =
+          "The systemd service that signs (default: validator), or a Compose project as compose:DIRECTORY. compose:NAME means /srv/NAME.")
   private String unitName = "validator";
 
   @Option(
       names = "--follower-unit",
       paramLabel = "NAME",
       description =
-          "The same client without the key, which uses the validator's chain database and port (default: follower).")
+          "The same client without the key, which uses the validator's chain database and port (default: follower). It can be a Compose project too.")
   private String followerName = "follower";
 
   @Option(
@@ -63,26 +65,18 @@ abstract class ValidatorStarterCommand extends StarterCommand {
   }
 
   final Starter createFor(String chain, String blockUrl) {
-    ServiceUnit validator = ServiceUnit.parse("--unit", unitName);
-    ServiceUnit follower = ServiceUnit.parse("--follower-unit", followerName);
-    List<ServiceUnit> units = List.of(validator, follower);
-    ServiceUnit.requireDistinct(units);
-    TemplateValues values =
-        new TemplateValues()
-            .put("agent", validator.agent())
-            .put("follower-agent", follower.agent())
-            .put("chain", chain)
-            .put("block-url", blockUrl);
+    TemplateValues values = new TemplateValues().put("chain", chain).put("block-url", blockUrl);
+    ClientRoles roles = new ClientRoles(values);
+    roles.add("--unit", unitName, "");
+    roles.add("--follower-unit", followerName, "follower-");
+    List<String> preparations = new ArrayList<>();
+    preparations.add(
+        "Stop every other client that has the key, and check that the follower cannot sign.");
+    preparations.addAll(roles.describePreparations());
     if (address != null) {
       FloatingAddress.parse(address).addTo(values);
     }
     return new Starter(
-        "validator",
-        "validator",
-        address == null ? "validator" : "signer",
-        values,
-        List.of(
-            "Stop every other client that has the key, and check that the follower cannot sign.",
-            ServiceUnit.describeDisabling(units)));
+        "validator", "validator", address == null ? "validator" : "signer", values, preparations);
   }
 }

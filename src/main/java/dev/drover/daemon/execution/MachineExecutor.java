@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
 
 /** Runs resource agents and fencing devices on this machine, and can reboot it. */
 public final class MachineExecutor implements AutoCloseable {
@@ -101,18 +102,26 @@ public final class MachineExecutor implements AutoCloseable {
 
   /** Returns the guards of this machine's units. Without systemd, nothing can start a unit. */
   public StartGuards startGuards() {
-    return (resources, whenEnded) ->
-        guardThread.execute(
-            () ->
-                whenEnded.accept(
-                    SystemdAgent.isAvailable() ? guardUnits(resources) : Optional.empty()));
+    return (resources, whenEnded) -> guardThread.execute(() -> guardUnits(resources, whenEnded));
   }
 
-  private Optional<String> guardUnits(Map<String, AgentId> resources) {
+  private void guardUnits(Map<String, AgentId> resources, Consumer<Optional<String>> whenEnded) {
+    if (!SystemdAgent.isAvailable()) {
+      whenEnded.accept(Optional.empty());
+      return;
+    }
     Map<String, String> resourcesByUnit = new TreeMap<>();
     resources.forEach(
         (resource, agent) ->
             agentRunner.unitOf(agent).ifPresent(unit -> resourcesByUnit.put(unit, resource)));
+    Optional<String> failure = writeGuards(resourcesByUnit);
+    agentRunner.guardContainers(
+        resourcesByUnit.keySet(),
+        guardThread,
+        danger -> whenEnded.accept(failure.or(() -> danger)));
+  }
+
+  private Optional<String> writeGuards(Map<String, String> resourcesByUnit) {
     try {
       new UnitGuards(UnitGuards.FOLDER, guardCommands).replaceAll(resourcesByUnit);
       return Optional.empty();

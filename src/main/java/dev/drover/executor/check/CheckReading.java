@@ -26,7 +26,8 @@ public record CheckReading(@Nullable String problem, @Nullable BigDecimal value,
   public static final CheckReading PASSED = new CheckReading(null, null);
 
   /** Neither passes nor fails, because others may determine the size, as with that of a block. */
-  public static final CheckReading TOO_LARGE = new CheckReading(null, null, RequestAgent.TOO_LARGE.reason());
+  public static final CheckReading TOO_LARGE =
+      new CheckReading(null, null, RequestAgent.TOO_LARGE.reason());
 
   private static final Pattern DECIMAL =
       Pattern.compile("-?\\d{1,40}(\\.\\d{1,40})?([eE][-+]?\\d\\d?)?");
@@ -52,9 +53,9 @@ public record CheckReading(@Nullable String problem, @Nullable BigDecimal value,
   }
 
   static CheckReading of(CheckConfig check, AgentResult result) {
-if (result.operationResult().equals(RequestAgent.TOO_LARGE)) {
-return TOO_LARGE;
-}
+    if (result.operationResult().equals(RequestAgent.TOO_LARGE)) {
+      return TOO_LARGE;
+    }
     String problem = RequestAgent.findProblem(result);
     CheckReading reading = problem != null ? failed(problem) : ofResponse(check, result.output());
     String detail = excerpt(result.errorOutput(), MAX_DETAIL_LENGTH);

@@ -81,10 +81,10 @@ public record CheckTrial(
         end -> {
           Duration duration = Duration.between(start, monotonicClock.instant());
           CheckReading reading = CheckReading.of(check, end);
-if (reading.equals(CheckReading.TOO_LARGE)) {
-then.accept(skipped(resource, check.name(), node, reading.detail()));
-return;
-}
+          if (reading.equals(CheckReading.TOO_LARGE)) {
+            then.accept(skipped(resource, check.name(), node, reading.detail()));
+            return;
+          }
           then.accept(
               new CheckTrial(
                   resource,

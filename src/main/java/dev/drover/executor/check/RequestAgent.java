@@ -1,6 +1,5 @@
 package dev.drover.executor.check;
 
-import dev.drover.transport.http.ResponseBody;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
@@ -12,6 +11,7 @@ import dev.drover.model.config.Secrets;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.TaskName;
 import dev.drover.transport.http.EndpointClient;
+import dev.drover.transport.http.ResponseBody;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +27,11 @@ public final class RequestAgent implements ResourceAgent {
 
   /** The result of a call that has succeeded, but whose response is too large to be read. */
   static final OperationResult TOO_LARGE =
-      new OperationResult(OperationResult.DONE, 0,
-          "the response exceeds %d MiB, so it gives no value".formatted(ResponseBody.MAX_BYTES >> 20));
+      new OperationResult(
+          OperationResult.DONE,
+          0,
+          "the response exceeds %d MiB, so it gives no value"
+              .formatted(ResponseBody.MAX_BYTES >> 20));
 
   private final ProgramRunner programs;
   private final EndpointClient endpoints;
@@ -69,21 +72,23 @@ public final class RequestAgent implements ResourceAgent {
     ResponseBody body = new ResponseBody(new CheckConfig(call.resource(), call.parameters()));
     return programs.start(
             new Program(shell, environment, "", call.timeout(), body::add),
-            end -> whenEnded.accept(toResult(AgentResult.fromProgramResult(call, end), body, command)))
+            end ->
+                whenEnded.accept(toResult(AgentResult.fromProgramResult(call, end), body, command)))
         ::cancel;
   }
 
   private static AgentResult toResult(AgentResult end, ResponseBody body, String command) {
-    String errors = end.errorOutput().isEmpty() ? "" : Secrets.ofCommand(command).maskText(end.errorOutput());
+    String errors =
+        end.errorOutput().isEmpty() ? "" : Secrets.ofCommand(command).maskText(end.errorOutput());
     return body.isTooLarge() && findProblem(end) == null
         ? end.withResult(TOO_LARGE).withOutput("", errors)
         : end.withOutput(body.text(), errors);
   }
 
   private static AgentResult toResult(EndpointClient.Outcome outcome, CheckSecrets secrets) {
-if (outcome.isTooLarge()) {
-return new AgentResult(TOO_LARGE, "", Duration.ZERO);
-}
+    if (outcome.isTooLarge()) {
+      return new AgentResult(TOO_LARGE, "", Duration.ZERO);
+    }
     String problem = outcome.problem();
     return problem == null
         ? AgentResult.completed(0, "", Duration.ZERO).withOutput(outcome.body(), outcome.detail())

@@ -180,10 +180,10 @@ public final class ResourceChecks {
     }
 
     private void evaluate(CheckReading reading) {
-if (reading.equals(CheckReading.TOO_LARGE) && !isCancelled) {
-suspend(reading.detail());
-return;
-}
+      if (reading.equals(CheckReading.TOO_LARGE) && !isCancelled) {
+        suspend(reading.detail());
+        return;
+      }
       detail = reading.detail();
       BigDecimal value = reading.value();
       if (value == null || isCancelled) {

@@ -49,7 +49,7 @@ record ComposeContainer(
 
   /** Checks whether the engine may start the container by itself. */
   boolean hasRestartPolicy() {
-    return !restartPolicy.isEmpty() && !restartPolicy.equals("no");
+    return Container.isRestartedBy(restartPolicy);
   }
 
   /** Describes a container that is not healthy, or should not be active. */

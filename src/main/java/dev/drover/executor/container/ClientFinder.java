@@ -28,6 +28,10 @@ public final class ClientFinder {
   private static final Pattern SCRIPT_OPTION = Pattern.compile("-[a-z]*c[a-z]*");
   private static final Pattern PRINTER = Pattern.compile("(.*/)?(echo|logger|printf)");
 
+  /** Programs that change neither a container nor the files that Compose reads. */
+  private static final Pattern HARMLESS =
+      Pattern.compile("(.*/)?(\\[|chmod|chown|mkdir|set|sleep|test|true)");
+
   /** Commands after which the environment of a script is unknown. */
   private static final Set<String> OPAQUE_COMMANDS = Set.of(".", "source", "eval", "unset");
 
@@ -36,6 +40,13 @@ public final class ClientFinder {
 
   private final Map<String, String> variables;
   private final List<EngineCommand> found = new ArrayList<>();
+
+  /** The words of the other commands that may name a script. */
+  private final List<String> programs = new ArrayList<>();
+
+  /** Whether a command before the first call of an engine may change containers or files. */
+  private boolean beginsWithChange;
+
   private boolean endsWithEngine;
   private int scripts;
 
@@ -57,6 +68,28 @@ public final class ClientFinder {
     int firstOfMain = finder.found.size();
     finder.read(List.of(), main);
     return finder.selectClients(firstOfMain);
+  }
+
+  /** Returns all that start containers among some commands, which run one after the other. */
+  public static List<ContainerLaunch> findLaunches(
+      List<List<String>> commands, Map<String, String> variables) {
+    ClientFinder finder = new ClientFinder(variables);
+    commands.forEach(command -> finder.read(List.of(), command));
+    boolean hasRestartOption = finder.found.stream().anyMatch(EngineCommand::setsRestartPolicy);
+    List<ContainerLaunch> launches = new ArrayList<>();
+    for (int i = 0; i < finder.found.size(); i++) {
+      // Even an earlier launch may create something that this one needs, such as a network.
+      boolean followsChange = i > 0 || finder.beginsWithChange;
+      launches.addAll(finder.found.get(i).toLaunches(followsChange, hasRestartOption));
+    }
+    return launches;
+  }
+
+  /** Returns the words of a command that may name a script, which could call an engine unseen. */
+  public static List<String> findPrograms(List<String> command) {
+    ClientFinder finder = new ClientFinder(Map.of());
+    finder.read(List.of(), command);
+    return finder.programs;
   }
 
   private List<ContainerClient> selectClients(int firstOfMain) {
@@ -88,6 +121,8 @@ public final class ClientFinder {
   private void read(@Nullable List<String> wrappers, List<String> words) {
     endsWithEngine = false;
     if (words.isEmpty() || PRINTER.matcher(words.get(0)).matches()) {
+      // Its output may be redirected to a file.
+      beginsWithChange |= found.isEmpty();
       return;
     }
     int script = indexOf(SCRIPT_OPTION, words) + 1;
@@ -101,8 +136,14 @@ public final class ClientFinder {
     } else if (script > 0 && script < words.size() && scripts++ < MAX_SCRIPTS) {
       int shell = indexOf(SHELL, words.subList(0, script));
       List<String> outer = words.subList(0, shell < 0 ? script - 1 : shell);
+      if (shell < 0) {
+        programs.addAll(outer);
+      }
       boolean isOtherUser = shell < 0 && indexOf(REPEATED_WRAPPER, outer) >= 0;
       readScript(isOtherUser ? null : addWrappers(wrappers, outer), words.get(script));
+    } else if (!HARMLESS.matcher(words.get(0)).matches()) {
+      beginsWithChange |= found.isEmpty();
+      programs.addAll(words);
     }
   }
 

@@ -10,10 +10,23 @@ import java.util.Set;
  * A container, as {@code inspect} describes it.
  *
  * @param state {@code running}, {@code exited}, {@code restarting}, {@code created}, …
+ * @param finished when it last ended; long ago if it never has
+ * @param isOneOff whether {@code compose run} has created it
  * @param service the service of a Compose project to which it belongs
  */
 public record Container(
-    String id, String name, String state, Instant created, String image, String service) {
+    String id,
+    String name,
+    String state,
+    Instant created,
+    String image,
+    int exitCode,
+    Instant finished,
+    String restartPolicy,
+    boolean isOneOff,
+    String service) {
+  private static final String RESTART_POLICY = "{{.HostConfig.RestartPolicy.Name}}";
+
   static final String FORMAT =
       String.join(
           "|",
@@ -22,9 +35,16 @@ public record Container(
           "{{.State.Status}}",
           "{{json .Created}}",
           "{{.Config.Image}}",
+          "{{.State.ExitCode}}",
+          "{{json .State.FinishedAt}}",
+          RESTART_POLICY,
+          "{{index .Config.Labels \"com.docker.compose.oneoff\"}}",
           "{{index .Config.Labels \"com.docker.compose.service\"}}");
 
-  private static final int FIELDS = 6;
+  /** A stop needs no restart policy, so it must not fail with an engine that reports none. */
+  static final String FORMAT_WITHOUT_POLICY = FORMAT.replace(RESTART_POLICY, "");
+
+  private static final int FIELDS = 10;
 
   /** The states of docker and podman in which a container has no process. */
   private static final Set<String> INACTIVE_STATES =
@@ -35,8 +55,27 @@ public record Container(
     return !INACTIVE_STATES.contains(state);
   }
 
-  boolean isActive() {
+  public boolean isActive() {
     return isActiveState(state);
+  }
+
+  /** Checks whether it has ended with an error, or keeps ending. */
+  public boolean hasFailed() {
+    return state.equals("restarting") || (!isActive() && exitCode != 0);
+  }
+
+  /** A container that Compose has created anew keeps its name. */
+  public boolean hasSameName(Container other) {
+    return name.equals(other.name);
+  }
+
+  /** Checks whether a restart policy lets the engine start a container by itself. */
+  public static boolean isRestartedBy(String policy) {
+    return !policy.isEmpty() && !policy.equals("no");
+  }
+
+  boolean hasRestartPolicy() {
+    return isRestartedBy(restartPolicy);
   }
 
   /** Reads a line in {@link #FORMAT}; empty if it has another form. */
@@ -46,11 +85,24 @@ public record Container(
       return Optional.empty();
     }
     try {
-      Instant created = OffsetDateTime.parse(fields[3].replace("\"", "")).toInstant();
-      String name = fields[1].replaceFirst("^/", "");
-      return Optional.of(new Container(fields[0], name, fields[2], created, fields[4], fields[5]));
-    } catch (DateTimeParseException invalid) {
+      return Optional.of(
+          new Container(
+              fields[0],
+              fields[1].replaceFirst("^/", ""),
+              fields[2],
+              parseTime(fields[3]),
+              fields[4],
+              Integer.parseInt(fields[5]),
+              fields[6].equals("\"\"") ? Instant.EPOCH : parseTime(fields[6]),
+              fields[7],
+              Boolean.parseBoolean(fields[8]),
+              fields[9]));
+    } catch (DateTimeParseException | NumberFormatException invalid) {
       return Optional.empty();
     }
+  }
+
+  private static Instant parseTime(String json) {
+    return OffsetDateTime.parse(json.replace("\"", "")).toInstant();
   }
 }

@@ -64,6 +64,63 @@ public final class ContainerSearch {
     return all.thenApply(Stream::toList);
   }
 
+  /** Lists the containers of a launch in any state. For Compose, these are the whole project. */
+  public CompletableFuture<List<Container>> list(ContainerLaunch launch, Duration timeout) {
+    ContainerClient client = launch.client();
+    if (!launch.canBeListed()) {
+      return completedFuture(List.of());
+    }
+    if (launch.compose().isEmpty()) {
+      return describe(client, listCommand(client), timeout)
+          .thenApply(
+              all -> all.stream().filter(each -> client.selector().matches(each, since)).toList());
+    }
+    // podman-compose and early versions of Docker Compose lack `--all`, and list all without it.
+    List<String> list = concat(launch.compose(), List.of("ps", "-q"));
+    return commands
+        .run(concat(list, List.of("--all")), timeout)
+        .exceptionallyCompose(failure -> commands.run(list, timeout.dividedBy(2)))
+        .exceptionallyCompose(failure -> confirmNoProject(client, failure, timeout.dividedBy(4)))
+        .thenCompose(
+            ids -> inspect(client, ids.strip().lines().toList(), Container.FORMAT, timeout));
+  }
+
+  /** A project's file may be on a disk that only the active node mounts. */
+  private CompletableFuture<String> confirmNoProject(
+      ContainerClient client, Throwable failure, Duration timeout) {
+    List<String> arguments =
+        List.of("ps", "--all", "--quiet", "--filter", "label=com.docker.compose.project");
+    return commands
+        .run(concat(client.engine(), arguments), timeout)
+        .thenCompose(
+            ids ->
+                ids.isBlank()
+                    ? completedFuture("")
+                    : CompletableFuture.<String>failedFuture(failure));
+  }
+
+  /** Lists the containers that now have the names of some earlier ones. */
+  public CompletableFuture<List<Container>> refresh(
+      ContainerClient client, List<Container> earlier, Duration timeout) {
+    if (earlier.isEmpty()) {
+      return completedFuture(List.of());
+    }
+    List<String> filters = earlier.stream().map(each -> "--filter=name=" + each.name()).toList();
+    List<String> list = concat(client.engine(), List.of("ps", "--all", "--quiet"));
+    return describe(client, concat(list, filters), timeout)
+        .thenApply(
+            all ->
+                all.stream().filter(each -> earlier.stream().anyMatch(each::hasSameName)).toList());
+  }
+
+  private CompletableFuture<List<Container>> describe(
+      ContainerClient client, List<String> listCommand, Duration timeout) {
+    return commands
+        .run(listCommand, timeout)
+        .thenCompose(
+            ids -> inspect(client, ids.strip().lines().toList(), Container.FORMAT, timeout));
+  }
+
   /**
    * Stops the containers that certainly belong to their clients, and removes the disposable ones.
    * Only the next {@link #find} shows whether that has worked.
@@ -100,7 +157,10 @@ public final class ContainerSearch {
     }
     return commands
         .run(listCommand(client), timeout)
-        .thenCompose(ids -> inspect(client, ids.strip().lines().toList(), timeout))
+        .thenCompose(
+            ids ->
+                inspect(
+                    client, ids.strip().lines().toList(), Container.FORMAT_WITHOUT_POLICY, timeout))
         .thenApply(
             containers ->
                 containers.stream()
@@ -128,7 +188,7 @@ public final class ContainerSearch {
   }
 
   private CompletableFuture<List<Container>> inspect(
-      ContainerClient client, List<String> ids, Duration timeout) {
+      ContainerClient client, List<String> ids, String format, Duration timeout) {
     if (ids.isEmpty()) {
       return completedFuture(List.of());
     }
@@ -136,8 +196,7 @@ public final class ContainerSearch {
       throw invalidAnswer(
           "`ps` did not print the ids of at most " + MAX_CONTAINERS + " containers");
     }
-    List<String> arguments =
-        concat(List.of("container", "inspect", "--format", Container.FORMAT), ids);
+    List<String> arguments = concat(List.of("container", "inspect", "--format", format), ids);
     return commands
         .run(concat(client.engine(), arguments), timeout)
         .thenApply(output -> parse(output, ids.size()));

@@ -4,6 +4,7 @@ import dev.drover.executor.container.ContainerClient.Named;
 import dev.drover.executor.container.ContainerClient.Project;
 import dev.drover.executor.container.ContainerClient.Selector;
 import dev.drover.executor.container.ContainerClient.Unnamed;
+import dev.drover.executor.container.ContainerLaunch.Policy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +54,15 @@ final class EngineCommand {
 
   private static final Pattern UP_VALUE =
       Pattern.compile("-t|--(attach|exit-code-from|no-attach|pull|scale|(wait-)?timeout)");
+
+  /** The options of {@code up} that decide which containers it creates. */
+  private static final Pattern CREATION_OPTION =
+      Pattern.compile("--(no-build|no-deps|no-recreate|remove-orphans|scale)(=.*)?");
+
+  /** The options with which {@code up} may replace a container that it has just created. */
+  private static final Pattern RECREATION_OPTION =
+      Pattern.compile(
+          "-d?Vd?|--(always-recreate-deps|build|force-recreate|pull|renew-anon-volumes)");
 
   private final List<String> words;
   private final @Nullable List<String> wrappers;
@@ -105,6 +115,64 @@ final class EngineCommand {
     return selectors().stream()
         .map(selector -> new ContainerClient(command, selector, isDetached, forwardsSignals))
         .toList();
+  }
+
+  /** Checks whether the command gives a container a restart policy. */
+  boolean setsRestartPolicy() {
+    if (verb == Verb.RUN) {
+      return Container.isRestartedBy(options.getOrDefault("--restart", ""));
+    }
+    int position = words.indexOf("--restart");
+    return Container.isRestartedBy(
+        position < 0 ? options.getOrDefault("--restart", "") : word(position + 1));
+  }
+
+  /**
+   * Returns a launch for each container or project that the command starts.
+   *
+   * @param followsChange whether an earlier command may remove containers, or change their files
+   * @param hasRestartOption whether any command of the service {@link #setsRestartPolicy}
+   */
+  List<ContainerLaunch> toLaunches(boolean followsChange, boolean hasRestartOption) {
+    List<String> project = Optional.ofNullable(compose).flatMap(this::wrap).orElse(List.of());
+    List<String> create =
+        verb == Verb.UP && !project.isEmpty() ? concat(project, creationArguments()) : List.of();
+    return toClients().stream()
+        .map(
+            client ->
+                new ContainerLaunch(
+                    client,
+                    project,
+                    create,
+                    hasRestartOption ? Policy.FROM_OPTION : policyOf(client, followsChange)))
+        .toList();
+  }
+
+  private Policy policyOf(ContainerClient client, boolean followsChange) {
+    boolean hasUnknownOperand = operands.stream().anyMatch(ShellScript::isUnresolved);
+    if (compose == null && verb == Verb.RUN) {
+      return hasUnknownOperand ? Policy.UNKNOWN : Policy.NONE;
+    }
+    if (!client.canAskEngine()) {
+      return Policy.UNKNOWN;
+    }
+    boolean mayRecreate =
+        followsChange
+            || hasUnknownOperand
+            || verb == Verb.RUN
+            || options.values().stream().anyMatch(ShellScript::isUnresolved)
+            || options.keySet().stream().anyMatch(RECREATION_OPTION.asMatchPredicate());
+    return compose != null && mayRecreate ? Policy.FROM_FILE : Policy.KEPT;
+  }
+
+  private List<String> creationArguments() {
+    List<String> arguments = new ArrayList<>(List.of("up", "--no-start"));
+    for (int i = 1; i < words.size(); i++) {
+      if (CREATION_OPTION.matcher(word(i)).matches() || word(i - 1).equals("--scale")) {
+        arguments.add(word(i));
+      }
+    }
+    return concat(arguments, operands);
   }
 
   private boolean isReachable() {

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -181,6 +182,12 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
         .filter(each -> each.standard().equals("systemd") || !initScripts.isInstalled(each))
         .map(each -> UnitName.complete(each.type()))
         .filter(unit -> UnitName.findProblem(unit) == null);
+  }
+
+  /** See {@link SystemdAgent#guardContainers}. */
+  public void guardContainers(
+      Set<String> units, Executor fileThread, Consumer<Optional<String>> whenEnded) {
+    systemdAgent.guardContainers(units, fileThread, whenEnded);
   }
 
   /** Implements {@link UnitWatch}. */

@@ -234,9 +234,9 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
         check.with("timeout", examination.timeout().toMillis() + "ms"),
         end::complete);
     CheckReading reading = end.join();
-if (reading.equals(CheckReading.TOO_LARGE)) {
-return ExaminationResult.assumed(reading.detail());
-}
+    if (reading.equals(CheckReading.TOO_LARGE)) {
+      return ExaminationResult.assumed(reading.detail());
+    }
     String problem = reading.problem();
     if (problem == null) {
       return ExaminationResult.PASSED;

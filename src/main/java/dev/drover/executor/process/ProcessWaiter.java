@@ -1,8 +1,5 @@
 package dev.drover.executor.process;
 
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import java.nio.ByteBuffer;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
@@ -10,12 +7,15 @@ import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Waits until one program ends, and terminates it after a timeout or a cancellation. */
 final class ProcessWaiter {
@@ -42,7 +42,9 @@ final class ProcessWaiter {
     this.process = process;
     this.limits = limits;
     this.isCancelled = isCancelled;
-    this.output = new CapturedOutput(process.getInputStream(), limits.maxOutputBytes(), program.outputReader());
+    this.output =
+        new CapturedOutput(
+            process.getInputStream(), limits.maxOutputBytes(), program.outputReader());
     this.errors = new CapturedOutput(process.getErrorStream(), limits.maxOutputBytes(), null);
     Duration timeout = Collections.min(List.of(program.timeout(), ProcessLimits.MAX_TIMEOUT));
     this.nextDeadline = startNanos + timeout.toNanos();
@@ -109,17 +111,17 @@ final class ProcessWaiter {
   private static final class CapturedOutput {
     private static final int BUFFER_BYTES = 16 * 1024;
 
-/** Enough reads to empty the largest pipe. */
-private static final int MAX_READS = 128;
+    /** Enough reads to empty the largest pipe. */
+    private static final int MAX_READS = 128;
 
     private final InputStream stream;
     private final int maxBytes;
-private final @Nullable Consumer<ByteBuffer> reader;
+    private final @Nullable Consumer<ByteBuffer> reader;
     private final ByteArrayOutputStream captured = new ByteArrayOutputStream();
     private final byte[] buffer = new byte[BUFFER_BYTES];
 
     CapturedOutput(InputStream stream, int maxBytes, @Nullable Consumer<ByteBuffer> reader) {
-this.reader = reader;
+      this.reader = reader;
       this.stream = stream;
       this.maxBytes = maxBytes;
     }
@@ -146,10 +148,10 @@ this.reader = reader;
           }
           int count = stream.read(buffer, 0, Math.min(available, BUFFER_BYTES));
           captured.write(buffer, 0, Math.max(0, Math.min(count, maxBytes - captured.size())));
-if (reader != null && count > 0) {
-reader.accept(ByteBuffer.wrap(buffer, 0, count));
-}
-return count > 0;
+          if (reader != null && count > 0) {
+            reader.accept(ByteBuffer.wrap(buffer, 0, count));
+          }
+          return count > 0;
         } catch (IOException closed) {
           return false;
         }

@@ -1,12 +1,12 @@
 package dev.drover.executor.process;
 
-import org.jspecify.annotations.Nullable;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Port: runs programs, each in its own process group, with a limit on how many run at a time.
@@ -43,12 +43,17 @@ public interface ProgramRunner {
    * @param outputReader receives all standard output in parts, also what the result does not keep
    */
   record Program(
-      List<String> command, Map<String, String> environment, String input, Duration timeout, @Nullable Consumer<ByteBuffer> outputReader) {
+      List<String> command,
+      Map<String, String> environment,
+      String input,
+      Duration timeout,
+      @Nullable Consumer<ByteBuffer> outputReader) {
     /** The search path for the programs that agents call; the same as that of systemd's units. */
     public static final String PATH =
         "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-    public Program(List<String> command, Map<String, String> environment, String input, Duration timeout) {
+    public Program(
+        List<String> command, Map<String, String> environment, String input, Duration timeout) {
       this(command, environment, input, timeout, null);
     }
 

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -248,6 +249,43 @@ record ServiceState(
     return text("CollectMode").equals("inactive-or-failed");
   }
 
+  boolean hasMainProcess() {
+    return number("MainPID") > 0;
+  }
+
+  /** Returns a number that changes with each start, stop and reload. */
+  long lastStateChange() {
+    return number("StateChangeTimestampMonotonic");
+  }
+
+  /** Returns the directory of its commands; empty for the default. */
+  String workingDirectory() {
+    return text("WorkingDirectory").replaceFirst("^!", "");
+  }
+
+  /** Returns the variables of {@code Environment}, which leaves out those of files. */
+  Map<String, String> variables() {
+    return toVariables(texts("Environment"));
+  }
+
+  static Map<String, String> toVariables(Stream<String> assignments) {
+    Map<String, String> variables = new HashMap<>();
+    assignments
+        .map(assignment -> assignment.split("=", 2))
+        .filter(parts -> parts.length == 2)
+        .forEach(parts -> variables.put(parts[0], parts[1]));
+    return variables;
+  }
+
+  /** Returns the units that systemd starts before this one. */
+  List<String> earlierDependencies() {
+    List<String> earlier = texts("After").toList();
+    return Stream.of("Requires", "BindsTo", "Wants")
+        .flatMap(this::texts)
+        .filter(earlier::contains)
+        .toList();
+  }
+
   boolean remainsAfterExit() {
     return Boolean.TRUE.equals(property("RemainAfterExit"));
   }
@@ -293,7 +331,7 @@ record ServiceState(
                 .anyMatch(command -> clientExitedAt == 0 || command.startedAt() < clientExitedAt));
   }
 
-  private boolean usesContainerEngine() {
+  boolean usesContainerEngine() {
     return commands("ExecStart", "ExecStop")
         .anyMatch(command -> CONTAINER_ENGINE.matcher(command.line()).find());
   }

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Consumer;
@@ -58,7 +59,6 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
   private final BusConnector bus;
   private final UnitOperation.SharedState sharedState;
   private final StoppedUnitWatch stoppedUnits;
-  private final StartPermits permits;
 
   /** Only the agent's thread uses this field. */
   private final Set<UnitOperation> runningOperations = new HashSet<>();
@@ -80,7 +80,6 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
     bus = new BusConnector(address, task -> onAgentThread(task), jobs::jobRemoved);
     stoppedUnits = new StoppedUnitWatch(bus, agentThread);
     bus.onJobChange(stoppedUnits::jobChanged);
-    permits = new StartPermits(dropInFolder);
     UnitDropIns dropIns = new UnitDropIns(dropInFolder);
     sharedState =
         new UnitOperation.SharedState(
@@ -89,9 +88,11 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
             agentThread,
             reconnectTimeout,
             dropIns,
+            new StartPermits(dropInFolder),
             new UnitRuns(dropIns),
+            new ContainerMonitor(),
             this,
-            this::operationEnded);
+            runningOperations::remove);
   }
 
   /** Checks whether this machine was booted with systemd, and has a system bus. */
@@ -123,6 +124,26 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
   public RunningCall watch(String unit, Runnable whenStarted) {
     onAgentThread(() -> stoppedUnits.add(unit, whenStarted));
     return () -> onAgentThread(() -> stoppedUnits.remove(unit, whenStarted));
+  }
+
+  /**
+   * Keeps the engines from starting the containers of guarded units at boot.
+   *
+   * @param units full and valid names
+   * @param fileThread reads the scripts of the units
+   * @param whenEnded receives the first danger that remains, with its remedy
+   */
+  public void guardContainers(
+      Set<String> units, Executor fileThread, Consumer<Optional<String>> whenEnded) {
+    if (units.isEmpty()) {
+      whenEnded.accept(Optional.empty());
+      return;
+    }
+    ContainerGuards guards = new ContainerGuards(units, whenEnded);
+    onAgentThread(
+        () ->
+            units.forEach(
+                unit -> startOperation(guards.createOperation(unit, sharedState, fileThread))));
   }
 
   /** Cancels all operations, reports their results and closes the connection. */
@@ -159,17 +180,7 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
       operation.finish(
           AgentResult.error(MAX_OPERATIONS + " operations are already running", Duration.ZERO));
     } else {
-      if (operation.call.task() == Task.START) {
-        permits.grant(operation.unit);
-      }
       operation.start();
-    }
-  }
-
-  private void operationEnded(UnitOperation operation) {
-    runningOperations.remove(operation);
-    if (operation.call.task() == Task.START) {
-      permits.revoke(operation.unit);
     }
   }
 
@@ -192,82 +203,5 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
       case MONITOR, STATUS -> new UnitMonitorOperation(sharedState, call, unit, whenEnded);
       default -> null;
     };
-  }
-
-  /** Checks whether a unit runs, and waits while it changes state. */
-  private static final class UnitMonitorOperation extends UnitOperation {
-
-    UnitMonitorOperation(
-        SharedState sharedState, AgentCall call, String unit, Consumer<AgentResult> whenEnded) {
-      super(sharedState, call, unit, whenEnded);
-    }
-
-    @Override
-    void handleConnection(SystemdConnection systemdConnection) {
-      requestStatus(systemdConnection);
-    }
-
-    @Override
-    void handleStatus(SystemdConnection connection, UnitStatus status) {
-      if (status.isChanging()) {
-        checkLater();
-      } else if (status.isRunning() && shared.runs().isRecordedAsStarted(unit)) {
-        handleRunningUnit(connection);
-      } else {
-        handleResponse(
-            connection,
-            connection.requestServiceState(status),
-            service -> handleService(connection, service));
-      }
-    }
-
-    private void handleService(SystemdConnection connection, ServiceState service) {
-      Optional<AgentResult> conflict = findSignerConflict(service);
-      if (conflict.isPresent()) {
-        finish(conflict.get());
-      } else if (service.status().isRunning()) {
-        shared.runs().observe(unit, service);
-        handleRunningUnit(connection);
-      } else if (service.status().awaitsStart() && !service.isStartRefusedByGuard()) {
-        noteProgress(
-            service.status().describe()
-                + ", but its start is queued; hint: see `systemctl list-jobs`");
-        checkLater();
-      } else {
-        new UnitStopCheck(this, service)
-            .findDoubt(connection, doubt -> handleStoppedUnit(service.status(), doubt));
-      }
-    }
-
-    private void handleStoppedUnit(UnitStatus status, Optional<String> doubt) {
-      if (doubt.isPresent()) {
-        finishWithExitCode(OcfExitCode.GENERIC_ERROR, doubt.get());
-      } else if (status.isMissing()) {
-        finish(AgentResult.notInstalled("the unit `%s` does not exist".formatted(unit)));
-      } else {
-        finishWithExitCode(
-            OcfExitCode.NOT_RUNNING,
-            status.activeState.equals("inactive") ? "" : status.describe());
-      }
-    }
-
-    /** A unit that Drover has not started gets its drop-in now. A probe must change nothing. */
-    private void handleRunningUnit(SystemdConnection connection) {
-      Runnable succeed = () -> finishWithExitCode(OcfExitCode.OK, "");
-      if (!call.interval().isZero() && shared.dropIns().write(unit)) {
-        handleResponse(
-            connection,
-            connection.reloadUnitFiles(),
-            done -> succeed.run(),
-            cause -> succeed.run());
-      } else {
-        succeed.run();
-      }
-    }
-
-    @Override
-    void cancelJob() {
-      // A monitor has no job.
-    }
   }
 }

@@ -46,8 +46,28 @@ final class TransientCommands implements CommandRunner {
     this.service = service;
   }
 
+  /** Returns the whole environment of the service. */
+  CompletableFuture<Map<String, String>> readVariables(Duration timeout) {
+    return run(List.of("--null"), timeout)
+        .thenApply(text -> ServiceState.toVariables(Stream.of(text.split("\0"))));
+  }
+
+  /** Starts what a start of the service would start first, such as its engine or a mount. */
+  CompletableFuture<String> startDependencies() {
+    List<UnitProperty> dependencies =
+        List.of(
+            new UnitProperty("Wants", new Variant<>(service.earlierDependencies(), "as")),
+            new UnitProperty("After", new Variant<>(service.texts("After").toList(), "as")));
+    return run(List.of("true"), operation.remainingTime(), dependencies);
+  }
+
   @Override
   public CompletableFuture<String> run(List<String> command, Duration timeout) {
+    return run(command, timeout, List.of());
+  }
+
+  private CompletableFuture<String> run(
+      List<String> command, Duration timeout, List<UnitProperty> dependencies) {
     if (operation.hasEnded()) {
       return CompletableFuture.failedFuture(new IOException("the operation has ended"));
     }
@@ -64,8 +84,10 @@ final class TransientCommands implements CommandRunner {
       return CompletableFuture.failedFuture(unwritable);
     }
     String unit = output.getFileName().toString().replace(".out", ".service");
-    return runJob(unit, properties(command, output, timeout), timeout)
-        .thenCompose(result -> readOutput(output, unit, result))
+    List<UnitProperty> all = new ArrayList<>(properties(command, output, timeout));
+    all.addAll(dependencies);
+    return runJob(unit, all, timeout)
+        .thenCompose(result -> readOutput(output, result))
         .whenComplete((text, failure) -> output.toFile().delete());
   }
 
@@ -95,12 +117,12 @@ final class TransientCommands implements CommandRunner {
     return result.whenComplete((text, failure) -> timer.cancel(false));
   }
 
-  private static CompletableFuture<String> readOutput(Path output, String unit, String result) {
+  private static CompletableFuture<String> readOutput(Path output, String result) {
     try (InputStream input = Files.newInputStream(output)) {
       if (!result.equals("done")) {
         throw new IOException(
-            "a query ended with the result `%s`; hint: see `journalctl -u %s`"
-                .formatted(result, unit));
+            "a query ended with the result `%s`; hint: see `journalctl -u '%s*'`"
+                .formatted(result, NAME_PREFIX));
       }
       byte[] bytes = input.readNBytes(MAX_OUTPUT_BYTES + 1);
       if (bytes.length > MAX_OUTPUT_BYTES) {
@@ -133,7 +155,7 @@ final class TransientCommands implements CommandRunner {
                 property("StandardError", "journal"),
                 new UnitProperty(
                     "ExecStart", new Variant<>(List.<Object[]>of(execStart), "a(sasb)"))));
-    String directory = service.text("WorkingDirectory").replaceFirst("^!", "");
+    String directory = service.workingDirectory();
     if (!directory.isEmpty()) {
       properties.add(property("WorkingDirectory", "-" + directory));
     }

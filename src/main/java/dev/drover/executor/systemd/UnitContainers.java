@@ -5,12 +5,10 @@ import dev.drover.executor.container.ContainerClient;
 import dev.drover.executor.container.ContainerSearch;
 import dev.drover.executor.container.ContainerSearch.Leftover;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** The containers of a service whose main process is the client of an engine. */
 final class UnitContainers {
@@ -33,12 +31,12 @@ final class UnitContainers {
 
   /** Returns the clients of a service, as far as its files of variables need not be read. */
   static List<ContainerClient> clientsOf(ServiceState service) {
-    return findClients(service, toVariables(service.texts("Environment")), false);
+    return findClients(service, service.variables(), false);
   }
 
   /** Checks whether {@code ExecStartPre} starts a container that the main command only follows. */
   static boolean startsBeforeMainCommand(ServiceState service) {
-    Map<String, String> variables = toVariables(service.texts("Environment"));
+    Map<String, String> variables = service.variables();
     long clientsOfMain =
         service
             .commands("ExecStart")
@@ -86,9 +84,7 @@ final class UnitContainers {
     if (service.commands("ExecStartPre", "ExecStart").noneMatch(c -> c.line().contains("$"))) {
       return CompletableFuture.completedFuture(clientsOf(service));
     }
-    return commands
-        .run(List.of("--null"), queryTimeout())
-        .thenApply(text -> findClients(service, toVariables(Stream.of(text.split("\0"))), true));
+    return commands.readVariables(queryTimeout()).thenApply(all -> findClients(service, all, true));
   }
 
   /** Leaves time to act on a missing answer. */
@@ -113,14 +109,5 @@ final class UnitContainers {
         .stream()
         .filter(client -> !(client.isDetached() && service.remainsAfterExit()))
         .toList();
-  }
-
-  private static Map<String, String> toVariables(Stream<String> assignments) {
-    Map<String, String> variables = new HashMap<>();
-    assignments
-        .map(assignment -> assignment.split("=", 2))
-        .filter(parts -> parts.length == 2)
-        .forEach(parts -> variables.put(parts[0], parts[1]));
-    return variables;
   }
 }

@@ -118,6 +118,11 @@ public final class UnitGuards {
     reloadSystemd();
   }
 
+  /** Checks whether this machine has a guard for a unit. */
+  static boolean exists(String unit) {
+    return Files.exists(FOLDER.resolve(unit + ".d").resolve(FILE_NAME));
+  }
+
   private Path fileOf(String unit) {
     return folder.resolve(unit + ".d").resolve(FILE_NAME);
   }

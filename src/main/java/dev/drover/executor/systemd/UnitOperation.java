@@ -3,8 +3,10 @@ package dev.drover.executor.systemd;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.model.config.GuardedUnits;
 import dev.drover.model.config.OtherSignerCodes;
 import dev.drover.model.config.StopWaiver;
+import dev.drover.model.fact.ValueParser;
 import dev.drover.model.status.OcfExitCode;
 import java.time.Duration;
 import java.util.Optional;
@@ -64,7 +66,9 @@ abstract class UnitOperation {
       ScheduledExecutorService agentThread,
       Duration reconnectTimeout,
       UnitDropIns dropIns,
+      StartPermits permits,
       UnitRuns runs,
+      ContainerMonitor containers,
       ResourceAgent agent,
       Consumer<UnitOperation> removeOperation) {}
 
@@ -92,6 +96,12 @@ abstract class UnitOperation {
 
   /** Frees what the operation holds, before its result is reported. */
   void release() {}
+
+  /** The guard's file may not be written yet, and the options of a monitor may be outdated. */
+  final boolean isGuarded() {
+    return ValueParser.isTrue(call.metaAttributes().getOrDefault(GuardedUnits.OPTION, ""))
+        || UnitGuards.exists(unit);
+  }
 
   final boolean isWaived(StopWaiver waiver) {
     return waiver.isGrantedBy(call.metaAttributes());

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts a unit, and records in its {@link UnitRun} what the start has done. */
 final class UnitStartOperation extends UnitJobOperation {
+  private static final long STOP_POLL_MILLIS = 200;
+
   /** The connection that keeps systemd from forgetting why it has skipped the start. */
   private @Nullable SystemdConnection referrer;
 
@@ -23,6 +25,47 @@ final class UnitStartOperation extends UnitJobOperation {
 
   @Override
   void queueJob(SystemdConnection connection) {
+    if (isGuarded()) {
+      handleResponse(
+          connection,
+          connection.requestStatus(unit).thenCompose(connection::requestServiceState),
+          service -> prepareContainers(connection, service));
+    } else {
+      queueStart(connection);
+    }
+  }
+
+  /** An active unit is left alone, because Compose would replace its outdated containers. */
+  private void prepareContainers(SystemdConnection connection, ServiceState service) {
+    UnitStatus status = service.status();
+    if (!UnitLaunches.existIn(service)
+        || status.isRunning()
+        || status.activeState.equals("activating")) {
+      queueStart(connection);
+    } else if (status.isChanging()) {
+      noteProgress(status.describe());
+      schedule(STOP_POLL_MILLIS, this::beginNextStep);
+    } else {
+      noteProgress("its containers are being created");
+      handleOnAgentThread(
+          new UnitLaunches(this, connection, service).prepare(),
+          (done, cause) -> {
+            if (cause == null) {
+              queueStart(connection);
+            } else {
+              finish(AgentResult.error(describeUnprepared(cause), elapsed()));
+            }
+          });
+    }
+  }
+
+  private String describeUnprepared(Throwable cause) {
+    return "`%s` was not started, because its containers could not be created without a restart policy: %s"
+        .formatted(unit, SystemdConnection.errorMessage(cause));
+  }
+
+  private void queueStart(SystemdConnection connection) {
+    shared.permits().grant(unit);
     shared.runs().prepareStart(unit);
     referrer = connection;
     connection.keepUnit(unit);
@@ -31,6 +74,7 @@ final class UnitStartOperation extends UnitJobOperation {
 
   @Override
   void release() {
+    shared.permits().revoke(unit);
     if (referrer != null) {
       referrer.releaseUnit(unit);
     }
@@ -65,10 +109,13 @@ final class UnitStartOperation extends UnitJobOperation {
 
   @Override
   void handleFinalState(SystemdConnection connection, UnitStatus status) {
-    handleResponse(connection, connection.requestServiceState(status), this::checkService);
+    handleResponse(
+        connection,
+        connection.requestServiceState(status),
+        service -> checkService(connection, service));
   }
 
-  private void checkService(ServiceState service) {
+  private void checkService(SystemdConnection connection, ServiceState service) {
     Optional<String> condition = service.findFailedCondition();
     if (condition.isPresent()) {
       finish(AgentResult.error(describeSkip(condition.get()), elapsed()));
@@ -76,7 +123,14 @@ final class UnitStartOperation extends UnitJobOperation {
     }
     shared.runs().observeStart(unit, service);
     UnitStatus status = service.status();
-    if (status.isRunning()) {
+    if (status.isRunning() && isGuarded() && UnitLaunches.existIn(service)) {
+      // The unit's commands may have replaced the containers. `ContainerGuards` reports a failure.
+      UnitLaunches launches = new UnitLaunches(this, connection, service);
+      Runnable succeed = () -> finishWithExitCode(OcfExitCode.OK, "");
+      schedule(remainingTime().toMillis() / 2, succeed);
+      handleOnAgentThread(
+          launches.list().thenCompose(launches::removePolicies), (all, cause) -> succeed.run());
+    } else if (status.isRunning()) {
       finishWithExitCode(OcfExitCode.OK, "");
     } else {
       String hint =

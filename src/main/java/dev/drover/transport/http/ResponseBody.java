@@ -52,7 +52,9 @@ public final class ResponseBody {
     return isNeeded && length > MAX_BYTES;
   }
 
-  /** Returns a short body whole. Of a long one, returns the check's values, or else its beginning. */
+  /**
+   * Returns a short body whole. Of a long one, returns the check's values, or else its beginning.
+   */
   public synchronized String text() {
     String kept = beginning.toString(StandardCharsets.UTF_8);
     return length <= MAX_KEPT_BYTES ? kept : scanner.toExtract().orElse(kept);

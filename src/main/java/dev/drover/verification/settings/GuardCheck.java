@@ -1,10 +1,13 @@
 package dev.drover.verification.settings;
 
 import dev.drover.model.AgentId;
+import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.GuardedUnits;
+import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.config.SignerConfig;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.fact.Finding.Severity;
 import dev.drover.model.fact.Finding.SubjectKind;
@@ -15,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds services that lack their guard against foreign starts, although others have it. */
+/** Finds services that lack their guard against foreign starts. */
 final class GuardCheck {
   /** An OCF agent is left out, because that is typically the address beside a guarded unit. */
   private static final Set<String> UNGUARDED_STANDARDS = Set.of("compose", "lsb");
@@ -61,6 +64,28 @@ final class GuardCheck {
     return members.stream()
         .filter(member -> !SettingSet.combine(member.meta()).containsKey(GuardedUnits.OPTION))
         .flatMap(member -> Stream.concat(Stream.of(member), heirsAmong(member.members())));
+  }
+
+  /** Finds the units that sign as soon as they run, and that anyone can start. */
+  static Stream<Finding> checkSigners(Configuration configuration) {
+    if (MigrationPhase.of(configuration) == MigrationPhase.STARTED) {
+      return Stream.empty();
+    }
+    Set<String> guarded = GuardedUnits.of(configuration).keySet();
+    return SignerConfig.in(configuration).stream()
+        .filter(signer -> signer.role() == Role.STARTED && !guarded.contains(signer.resource()))
+        .flatMap(signer -> configuration.findResource(signer.resource()).stream())
+        .filter(signer -> signer.agent() != null && signer.agent().mayBeUnit())
+        .map(
+            signer ->
+                Finding.of(
+                        IneffectiveSettings.PROTECTION_ABSENT,
+                        SubjectKind.RESOURCE,
+                        signer.id(),
+                        "it signs, but has no guard against foreign starts",
+                        "systemd or a container engine can start it on the backup, where it signs twice")
+                    .withSeverity(Severity.DANGER)
+                    .withRemedy("set `%s: true` for it".formatted(GuardedUnits.OPTION)));
   }
 
   /** Finds the nodes that have reported a guard as missing or ineffective. */

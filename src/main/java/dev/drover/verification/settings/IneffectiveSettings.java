@@ -68,6 +68,7 @@ public final class IneffectiveSettings {
             FencingLevelCheck.check(state, now),
             configuration.resources().stream().flatMap(BundleCheck::check),
             GuardCheck.checkHeirs(configuration),
+            GuardCheck.checkSigners(configuration),
             GuardCheck.checkNodes(state))
         .flatMap(findings -> findings)
         .distinct()
@@ -87,7 +88,11 @@ public final class IneffectiveSettings {
                     finding.check().equals(PROTECTION_ABSENT)
                         || SettingNameCheck.isUnknownToProduct(finding.partName())
                         || PolicyOption.find(finding.partName()).isPresent());
-    return Stream.concat(ofSettings, GuardCheck.checkHeirs(state.configuration()))
+    return Stream.of(
+            ofSettings,
+            GuardCheck.checkHeirs(state.configuration()),
+            GuardCheck.checkSigners(state.configuration()))
+        .flatMap(findings -> findings)
         .distinct()
         .toList();
   }

@@ -76,6 +76,16 @@ class StrictStartersTest {
   }
 
   @Test
+  void validatorAndFollowerAsComposeProjects() throws IOException {
+    assertStrict(
+        "icon --unit compose:icon --follower-unit compose:/etc/icon/follower" + PAIR, SHARED_POWER);
+
+    assertThat(folder.resolve("cluster.yaml"))
+        .content()
+        .contains("compose:icon", "/srv/icon", "compose:follower", "/etc/icon/follower");
+  }
+
+  @Test
   void serviceWithoutDiskOnIpv6() throws IOException {
     assertStrict(
         "service --unit php8.2-fpm@shop --address 2001:db8::10/64" + PAIR + OUTLETS, List.of());

@@ -1,6 +1,5 @@
 package dev.drover.executor.check;
 
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.executor.process.LocalProgramRunner;
@@ -25,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs single checks against real sockets and shells. */
 class CheckReadingTest {
@@ -59,7 +59,9 @@ class CheckReadingTest {
     if (reading.equals(CheckReading.TOO_LARGE)) {
       return "too large";
     }
-    return reading.problem() != null ? reading.problem() : Objects.toString(reading.value(), "passed");
+    return reading.problem() != null
+        ? reading.problem()
+        : Objects.toString(reading.value(), "passed");
   }
 
   private static ServerSocket listen() throws IOException {
@@ -233,18 +235,23 @@ class CheckReadingTest {
   }
 
   @Test
-  void readsTheTimeAndHeightOfBlocksWithArbitraryTransactions(@TempDir Path directory) throws IOException {
+  void readsTheTimeAndHeightOfBlocksWithArbitraryTransactions(@TempDir Path directory)
+      throws IOException {
     for (int seed = 0; seed < 24; seed++) {
       GeneratedBlock block = new GeneratedBlock(seed);
       String command = "cat " + Files.writeString(directory.resolve("block.json"), block.json);
 
-      assertThat(List.of(
-              answer(OK + block.json, "block-time", "icon"),
-              take("command", command, "block-time", "icon", "value", "/result/time_stamp").join(),
-              answer(OK + block.json, "post", "{}", "value", "/result/height", "attribute", "a"),
-              answer(OK + block.json, "post", "{\"method\": \"icx_getLastBlock\"}")))
+      assertThat(
+              List.of(
+                  answer(OK + block.json, "block-time", "icon"),
+                  take("command", command, "block-time", "icon", "value", "/result/time_stamp")
+                      .join(),
+                  answer(
+                      OK + block.json, "post", "{}", "value", "/result/height", "attribute", "a"),
+                  answer(OK + block.json, "post", "{\"method\": \"icx_getLastBlock\"}")))
           .as("seed %d", seed)
-          .containsExactly("" + block.timeMillis, "" + block.timeMillis, "" + block.height, "passed");
+          .containsExactly(
+              "" + block.timeMillis, "" + block.timeMillis, "" + block.height, "passed");
     }
   }
 
@@ -264,7 +271,9 @@ class CheckReadingTest {
     assertThat(answer("HTTP/1.1 200 OK\r\nContent-Length: 99999999\r\n\r\n" + body))
         .contains("without a complete response");
     assertThat(take("command", command, "attribute", "a").join()).isEqualTo("too large");
-    assertThat(take("command", command + "; false", "attribute", "a").join()).isEqualTo("exit code 1");
-    assertThat(take("command", "yes", "attribute", "a", "timeout", "1s").join()).isEqualTo("timed out");
+    assertThat(take("command", command + "; false", "attribute", "a").join())
+        .isEqualTo("exit code 1");
+    assertThat(take("command", "yes", "attribute", "a", "timeout", "1s").join())
+        .isEqualTo("timed out");
   }
 }

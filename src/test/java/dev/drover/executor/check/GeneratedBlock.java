@@ -28,7 +28,10 @@ final class GeneratedBlock {
         "height":%d,"signature":"","time_stamp":%d999,"version":"2.0"},"id":1}
         """
             .formatted(
-                join(20, ",", i -> "{\"data\":" + value(5) + "}"), extreme(seed), height, timeMillis);
+                join(20, ",", i -> "{\"data\":" + value(5) + "}"),
+                extreme(seed),
+                height,
+                timeMillis);
   }
 
   private String extreme(int seed) {

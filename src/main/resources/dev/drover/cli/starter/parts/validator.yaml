@@ -1,13 +1,18 @@
 - primitive: validator
   agent: ${agent}
+  %if directory
+  parameters: {project_directory: ${directory}}
+  %end
   options:
     %unless ip
     priority: 10
     %end
     # On another node, it signs only after a block that was made this long after its end. The clocks must be more exact.
     x-drover-handover-margin: 5s
+    %unless directory
     # Only Drover can start the unit: no other unit, no socket, and no `systemctl start`.
     x-drover-refuse-foreign-starts: true
+    %end
   operations: {monitor: 10s, start: {timeout: 100s}, stop: {timeout: 100s}}
   checks:
     # A validator whose blocks stop, or fall behind those of the follower, has failed. A halted chain restarts nothing.

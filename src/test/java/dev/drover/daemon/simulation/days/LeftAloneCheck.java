@@ -1,20 +1,23 @@
 package dev.drover.daemon.simulation.days;
 
-import dev.drover.daemon.simulation.days.PermittedMoves.Node;
-import dev.drover.model.config.ResourceConfig;
-import java.util.stream.Collectors;
-import java.util.Optional;
-import java.util.Set;
-import java.util.List;
 import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.daemon.simulation.Violation.Guarantee;
 import dev.drover.daemon.simulation.Wait;
+import dev.drover.daemon.simulation.days.PermittedMoves.Node;
 import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.ResourceConfig;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that the service keeps running where it is, unless it or its machine was harmed. It may also make room for another resource, as {@link PermittedMoves} decides; both must then run. */
+/**
+ * Checks that the service keeps running where it is, unless it or its machine was harmed. It may
+ * also make room for another resource, as {@link PermittedMoves} decides; both must then run.
+ */
 final class LeftAloneCheck {
   /** A stop or a fencing that has begun may take effect so long after its cause has ended. */
   private static final int AFTERMATH_SECONDS = 5;
@@ -80,7 +83,10 @@ final class LeftAloneCheck {
             && !state.steps.lasts(Kind.STANDBY, machine)
             && !state.steps.lasts(Kind.MAINTENANCE, machine);
     Set<String> running =
-        state.file.configuration().allResources()
+        state
+            .file
+            .configuration()
+            .allResources()
             .map(ResourceConfig::id)
             .filter(machine.services::runs)
             .collect(Collectors.toSet());
@@ -100,7 +106,8 @@ final class LeftAloneCheck {
     } else if (state.now() - moveBeginMillis > MOVE_MILLIS + state.file.handoverTime().toMillis()) {
       state.cluster.violate(
           Guarantee.LEFT_ALONE,
-          "the healthy service was stopped for %s, but they do not both run".formatted(beneficiary.id()));
+          "the healthy service was stopped for %s, but they do not both run"
+              .formatted(beneficiary.id()));
     }
   }
 

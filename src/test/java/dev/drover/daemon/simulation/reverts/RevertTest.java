@@ -1,18 +1,18 @@
 package dev.drover.daemon.simulation.reverts;
 
-import picocli.CommandLine;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Tag;
-import dev.drover.levels.TestLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.drover.levels.TestLevel;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 class RevertTest {
   @Test
@@ -27,7 +27,8 @@ class RevertTest {
 
   @Test
   @Tag(TestLevel.REAL)
-  void outdatedPatchFailsTheCheckAlthoughAnotherIsDetected(@TempDir Path directory) throws IOException {
+  void outdatedPatchFailsTheCheckAlthoughAnotherIsDetected(@TempDir Path directory)
+      throws IOException {
     Path current = Revert.files().get(0);
     String ofMovedFile = Files.readString(current).replace("+++ b/src/", "+++ b/moved/");
     Path outdated = Files.writeString(directory.resolve("outdated.patch"), ofMovedFile);

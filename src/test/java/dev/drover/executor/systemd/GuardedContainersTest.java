@@ -1,0 +1,215 @@
+package dev.drover.executor.systemd;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.executor.AgentCall;
+import dev.drover.executor.AgentResult;
+import dev.drover.levels.TestLevel;
+import dev.drover.model.AgentId;
+import dev.drover.model.config.GuardedUnits;
+import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs guarded units that start containers, with a real systemd and a real Docker. */
+@Tag(TestLevel.SYSTEMD)
+class GuardedContainersTest {
+  private static final OperationResult OK = OperationResult.exited(0);
+  private static final String UP = "ExecStart=/usr/bin/docker-compose up -d";
+  private static final String POLICY =
+      "docker inspect -f '{{.HostConfig.RestartPolicy.Name}}' NAME";
+  private static final String PROJECT =
+      """
+      version: "3"
+      services:
+        node: {image: busybox, command: serve, network_mode: none, container_name: NAME, restart: always}
+        side: {image: busybox, command: serve, network_mode: none, container_name: NAME-side}
+        init: {image: busybox, command: sleep 0, network_mode: none, container_name: NAME-init}
+      """;
+
+  @RegisterExtension static final LoneSystemd SYSTEMD = new LoneSystemd();
+  private static SystemdAgent agent;
+  private static int units;
+  private String name;
+
+  @BeforeAll
+  static void startEngines() throws Exception {
+    runInside(Path.of("src/test/lab/bin/container-engines").toAbsolutePath().toString());
+    agent =
+        new SystemdAgent(
+            SYSTEMD.busAddress(),
+            Duration.ofSeconds(20),
+            SYSTEMD.runDirectory().resolve("systemd/system"));
+  }
+
+  @AfterAll
+  static void disconnect() {
+    if (agent != null) {
+      agent.close();
+    }
+  }
+
+  @BeforeEach
+  void writeProject() throws Exception {
+    name = "guarded" + ++units;
+    Path directory = Files.createDirectory(SYSTEMD.runDirectory().resolve(name));
+    Files.writeString(directory.resolve("docker-compose.yml"), PROJECT.replace("NAME", name));
+  }
+
+  @Test
+  void containerStartsWithoutAPolicyAndItsDeathIsNoticed() throws Exception {
+    install(name, UP, "ExecStartPost=/bin/sh -c \"" + POLICY + " >policy\"");
+
+    assertThat(run(Task.START)).isEqualTo(OK);
+    assertThat(shell("cat /run/NAME/policy")).isEqualTo("no");
+    assertThat(guard(name + ".service")).isEmpty();
+    shell("docker wait NAME-init");
+    assertThat(run(Task.MONITOR)).isEqualTo(OK);
+    shell("docker rm NAME-init; echo invalid >/run/NAME/docker-compose.yml");
+    assertThat(run(Task.MONITOR)).isEqualTo(OK);
+
+    shell("docker kill NAME; docker wait NAME");
+    assertThat(run(Task.MONITOR).reason()).endsWith("is `exited` (exit code 137)");
+    shell("docker rm NAME");
+    assertThat(run(Task.MONITOR).reason()).endsWith("is gone");
+  }
+
+  @Test
+  void onlyContainerMustNotExitEvenWithZero() throws Exception {
+    install(name, "Environment=SERVICE=init", UP + " $SERVICE");
+    assertThat(run(Task.START)).isEqualTo(OK);
+    shell("docker wait NAME-init");
+
+    assertThat(run(Task.MONITOR).reason()).endsWith("none of its containers runs");
+  }
+
+  @Test
+  void runningContainerIsCorrectedWithoutARestartAndAStrayIsReported() throws Exception {
+    install(name, UP + " node");
+    install(name + "-twin", UP + " node");
+    String process = "docker inspect -f '{{.State.Pid}}' NAME";
+    String before = shell("systemctl start NAME; " + process);
+    assertThat(shell(POLICY)).isEqualTo("always");
+
+    assertThat(guard(name + ".service", name + "-twin.service")).isEmpty();
+
+    assertThat(shell(POLICY)).isEqualTo("no");
+    assertThat(shell(process)).isEqualTo(before);
+    assertThat(guard(name + "-twin.service")).contains("is stopped, but its container");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          /bin/sh -c 'docker-compose down; docker-compose up -d node'                      | set `restart: "no"`
+          /usr/bin/docker run -d --network none --restart always --name NAME busybox serve | remove `--restart`
+          """)
+  void policyThatCanOnlyBeRemovedAfterTheStartIsReported(String command, String remedy)
+      throws Exception {
+    install(name, "ExecStart=" + command);
+
+    assertThat(guard(name + ".service")).contains("may start at boot", remedy);
+    assertThat(run(Task.START)).isEqualTo(OK);
+    assertThat(shell(POLICY)).isEqualTo("no");
+  }
+
+  @Test
+  void remedyEndsTheReport() throws Exception {
+    install(name, UP + " --force-recreate");
+    shell("sed -i 's/always/\"no\"/' /run/NAME/docker-compose.yml");
+
+    assertThat(guard(name + ".service", "missing.service", "dbus.service")).isEmpty();
+  }
+
+  @Test
+  void scriptThatStartsContainersIsReported(@TempDir Path directory) throws Exception {
+    Path script = Files.writeString(directory.resolve("up"), "#!/bin/sh\n# docker compose up\n");
+    install(name, "ExecStart=" + script);
+    assertThat(guard(name + ".service")).isEmpty();
+
+    Files.writeString(script, "#!/bin/sh\n# That's all.\ndocker compose \\\n  up -d\n");
+    assertThat(guard(name + ".service")).contains("cannot tell which containers");
+  }
+
+  @Test
+  void unitDoesNotStartIfItsContainersCannotBePrepared() throws Exception {
+    install(name, "ExecStartPre=/bin/mkdir started", UP + " unknown");
+
+    assertThat(run(Task.START).reason()).contains("was not started");
+    assertThat(SYSTEMD.runDirectory().resolve(name + "/started")).doesNotExist();
+    assertThat(run(Task.STOP)).isEqualTo(OK);
+  }
+
+  @Test
+  void unitThatProvidesTheFileStartsFirst() throws Exception {
+    shell("cd /run/NAME; mv docker-compose.yml later");
+    install(name + "-file", "ExecStart=/bin/mv later docker-compose.yml");
+    install(name, UP + " node", "[Unit]", "Requires=NAME-file.service", "After=NAME-file.service");
+
+    assertThat(run(Task.START)).isEqualTo(OK);
+  }
+
+  private void install(String unit, String... lines) throws Exception {
+    String common = "[Service]\nType=oneshot\nRemainAfterExit=yes\nWorkingDirectory=/run/NAME\n";
+    Files.writeString(
+        SYSTEMD.runDirectory().resolve("systemd/system/" + unit + ".service"),
+        (common + String.join("\n", lines) + "\n").replace("NAME", name));
+    shell("systemctl daemon-reload");
+  }
+
+  private OperationResult run(Task task) throws Exception {
+    Duration interval = Duration.ofSeconds(task == Task.MONITOR ? 10 : 0);
+    CompletableFuture<AgentResult> result = new CompletableFuture<>();
+    agent.start(
+        new AgentCall(
+            new AgentId("systemd", null, name),
+            name,
+            task,
+            interval,
+            Duration.ofMinutes(1),
+            Map.of(),
+            Map.of(GuardedUnits.OPTION, "true")),
+        result::complete);
+    return result.get(2, TimeUnit.MINUTES).operationResult();
+  }
+
+  private static String guard(String... guardedUnits) throws Exception {
+    CompletableFuture<Optional<String>> danger = new CompletableFuture<>();
+    agent.guardContainers(Set.of(guardedUnits), Runnable::run, danger::complete);
+    return danger.get(1, TimeUnit.MINUTES).orElse("");
+  }
+
+  private String shell(String script) throws Exception {
+    return runInside(script.replace("NAME", name));
+  }
+
+  private static String runInside(String script) throws Exception {
+    Process process =
+        new ProcessBuilder(
+                "nsenter", "-t", SYSTEMD.pid(), "--all", "timeout", "120", "sh", "-ec", script)
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+    assertThat(process.waitFor()).as(output).isZero();
+    return output;
+  }
+}
