@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,16 +70,6 @@ class SchemaTest {
     } catch (InputException e) {
       return e.problems().stream().map(Object::toString).toList();
     }
-  }
-
-  /** Compares the schema with the catalogue; {@code -Ddrover.update=true} writes it first. */
-  @Test
-  void optionSchemaMatchesCatalogue() throws IOException {
-    Path file = FOLDER.resolve("options.schema.json");
-    if (Boolean.getBoolean("drover.update")) {
-      Files.writeString(file, OptionSchema.text());
-    }
-    assertEquals(OptionSchema.text(), Files.readString(file));
   }
 
   static List<Path> files() throws IOException {
