@@ -577,7 +577,8 @@ Agents and units:
     see: docs/services.md
     text: |-
       A unit with `Type=oneshot` or `RemainAfterExit=yes` starts or stops
-      containers. It stays active when they die. Use a Compose resource.
+      containers. It stays active when they die. Use a Compose resource, or
+      guard a unit that names its containers in its own commands.
   unit-stop-unconfirmed:
     severity: [danger]
     see: docs/services.md
@@ -631,7 +632,11 @@ Settings without effect:
     severity: [danger]
     see: docs/validator.md
     text: |-
-      An option that protects a service is set, but does not act. This concerns
+      A service lacks a protection. A unit that signs needs role commands or
+      `x-drover-refuse-foreign-starts`, and no engine may be able to start its
+      containers at boot.
+
+      More often, an option is set, but does not act. This concerns
       `x-drover-refuse-foreign-starts`, `x-drover-other-signer-exit-codes`, the
       options of the handover, and the options `x-wait-after-fencing`,
       `x-max-lag`, `x-quarantine` and `x-failover-interval` of shipped policies.

@@ -439,7 +439,7 @@ resource:
     applies: unit
     protects: true
     instead: "run the service as a systemd unit, and set the option there"
-    meaning: "For a systemd unit: systemd on every node refuses each start that does not come from Drover."
+    meaning: "For a systemd unit: systemd on every node refuses each start that does not come from Drover. Containers that the unit starts lose their restart policy, and are monitored."
   x-drover-safe-to-run-twice:
     type: boolean
     default: "false"

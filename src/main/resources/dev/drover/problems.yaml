@@ -102,8 +102,9 @@ Resources:
     see: docs/services.md
     text: |-
       A node cannot install the guard with which systemd refuses starts from
-      outside the cluster, so `x-drover-refuse-foreign-starts` does not protect
-      the service there. Fix the cause that `status` names.
+      outside the cluster, or cannot make sure that no engine starts the unit's
+      containers. The service can then run twice, despite
+      `x-drover-refuse-foreign-starts`. Fix the cause that `status` names.
   starts-at-boot:
     see: docs/services.md
     text: |-
@@ -112,8 +113,8 @@ Resources:
       start it.
   protection-absent:
     text: |-
-      An option that should protect a service has no effect.
-      `drover cluster verify` shows where it is set, and why it does not act.
+      An option that should protect a service has no effect, or a unit that
+      signs has no guard. `drover cluster verify` shows the place and the remedy.
 
 Signers:
   other-signer:

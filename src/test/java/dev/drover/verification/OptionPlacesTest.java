@@ -1,5 +1,6 @@
 package dev.drover.verification;
 
+import dev.drover.model.config.SignerConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -163,7 +164,9 @@ class OptionPlacesTest {
       }
       boolean ordersDevices = option.name().equals("priority") && place.isIn(Target.FENCE_DEVICE);
       if (isInScope && place.isIn(option.use().target()) && !ordersDevices) {
-        assertThat(findings).as(text).isEmpty();
+        // A margin makes a unit a signer, whose missing guard is a finding about the whole resource.
+        boolean isMargin = option.name().equals(SignerConfig.MARGIN);
+        assertThat(findings).as(text).allMatch(finding -> isMargin && finding.problem().contains("has no guard"));
         placesWithEffect++;
       } else {
         assertReported(option, findings, text);

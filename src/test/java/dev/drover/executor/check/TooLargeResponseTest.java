@@ -28,7 +28,7 @@ class TooLargeResponseTest {
   private CheckReading reading = new CheckReading(null, BigDecimal.ONE);
 
   @ParameterizedTest
-  @ValueSource(strings = {"advances-within: 30s", "max-behind: 20"})
+  @ValueSource(strings = {"advances-within: 30s", "advances-within: 1h, max-behind: 20"})
   void progressIsJudgedOnlyWhileThereAreValues(String limit) throws Exception {
     ResourceChecks checks = start(limit);
     timer.advance(Duration.ofSeconds(7));
