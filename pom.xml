@@ -35,11 +35,12 @@
          collector and huge pages. A full collection would cost the daemons of tests their leader, so the spaces
          begin large, and System.gc() does nothing. Survivors are copied only twice, which shortens the other pauses.
          `NetworkGuard` needs the open package. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=512m -XX:+UseParallelGC -XX:InitialRAMPercentage=25
+    <argLine>${test.compiler} -XX:ReservedCodeCacheSize=512m -XX:+UseParallelGC -XX:InitialRAMPercentage=25
       -XX:MetaspaceSize=2g -XX:+DisableExplicitGC -XX:InitialTenuringThreshold=1 -XX:MaxTenuringThreshold=1
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --add-opens=java.base/java.lang=ALL-UNNAMED</argLine>
     <!-- `-Dgroups=NAME` runs one of these levels instead; see `TestLevel`. -->
     <groups>!(lint | real | sweeps | slow | systemd | containers | lab)</groups>
+    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <test.threads>3</test.threads>
     <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
     <test.results>${project.build.directory}/test-results/${maven.build.timestamp}.jsonl</test.results>
@@ -619,6 +620,20 @@
       <properties>
         <groups>!(slow | systemd | containers | lab)</groups>
         <test.threads>5</test.threads>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Sweeps repeat the same code for minutes, which repays the optimizing compiler if it inlines little. -->
+      <id>sweeps</id>
+      <activation>
+        <property>
+          <name>groups</name>
+          <value>sweeps</value>
+        </property>
+      </activation>
+      <properties>
+        <test.compiler>-XX:FreqInlineSize=70 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=600</test.compiler>
+        <test.threads>2</test.threads>
       </properties>
     </profile>
     <profile>

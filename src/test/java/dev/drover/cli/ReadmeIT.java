@@ -81,10 +81,10 @@ final class ReadmeIT {
   @ParameterizedTest
   @MethodSource("inlineCommands")
   void commandInTheTextSucceeds(String command) throws Exception {
-    // `ScenariosTest` has run all scenarios, so `./drover test` repeats only a part of them.
-    try (Stream<Path> files = Files.walk(Path.of("scenarios"))) {
-      for (Path file : files.filter(each -> each.toString().endsWith(".yaml")).toList()) {
-        if (!Sweeps.includes(file) && !file.endsWith("cluster.yaml")) {
+    // `ScenariosTest` runs all scenarios and features, so `./drover test` repeats only a part.
+    for (String directory : List.of("scenarios", "features")) {
+      try (Stream<Path> files = Files.walk(Path.of(directory))) {
+        for (Path file : files.filter(each -> isTest(each) && !Sweeps.includes(each)).toList()) {
           Files.delete(folder.resolve(file));
         }
       }
@@ -176,5 +176,9 @@ final class ReadmeIT {
 
   private static Result run(List<String> command) throws Exception {
     return TimeLimitedProgram.run(command, new byte[0], Duration.ofMinutes(10));
+  }
+
+  private static boolean isTest(Path file) {
+    return file.toString().matches("scenarios/.*\\.yaml|.*\\.feature") && !file.endsWith("cluster.yaml");
   }
 }

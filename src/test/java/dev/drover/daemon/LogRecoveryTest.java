@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Damages the logs of members, removes members, and cuts off their replication. */
-@ResourceLock(TestCluster.LOCK)
+@ResourceLock(TestCluster.SECOND_LOCK)
 @Tag(TestLevel.REAL)
 class LogRecoveryTest {
   @TempDir Path folder;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Sends the commands of operators to a running cluster of two members. */
-@ResourceLock(TestCluster.LOCK)
+@ResourceLock(TestCluster.SECOND_LOCK)
 @Tag(TestLevel.REAL)
 class ParsedOperatorCommandsTest {
   private static final int BAD_DATA = 65;

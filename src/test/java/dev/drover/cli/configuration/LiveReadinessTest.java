@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Waits for the readiness of real daemons, and is warned before a service goes down. */
-@ResourceLock(TestCluster.LOCK)
+@ResourceLock(TestCluster.SECOND_LOCK)
 @Tag(TestLevel.REAL)
 class LiveReadinessTest {
   private static final String AGENT =

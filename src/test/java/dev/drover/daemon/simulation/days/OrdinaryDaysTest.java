@@ -1,5 +1,8 @@
 package dev.drover.daemon.simulation.days;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import dev.drover.policy.Sweeps;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -32,8 +35,15 @@ class OrdinaryDaysTest {
   /** Scenarios interrupt the transitions of this file. It is no example for operators. */
   private static final String FIXTURE = "scenarios/interruptions/cluster.yaml";
 
+  /** These differ little from POSTGRESQL and VALIDATOR_PAIR, so they run only each night. */
+  private static final Set<ShippedCluster> VARIANTS = Set.of(ShippedCluster.REDIS, ShippedCluster.MARIADB, ShippedCluster.HANDOVER);
+
+  static Stream<ShippedCluster> clusters() {
+    return Stream.of(ShippedCluster.values()).filter(cluster -> Sweeps.IS_EXHAUSTIVE || !VARIANTS.contains(cluster));
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("clusters")
   @Tag(TestLevel.SWEEPS)
   void serviceNeverRunsTwiceIsLeftAloneAndRecovers(ShippedCluster cluster) {
     StringWriter output = new StringWriter();
@@ -114,7 +124,7 @@ class OrdinaryDaysTest {
   @Test
   void moveThatDoesNotLetBothServicesRunIsAViolation() {
     Story day = DayPlan.parse("failover-reserve:standby-active+1+bystander-cannot-start").story(0);
-    Story story = Story.parse(day.toString().strip() + "\n26s agent-fails host start:db for 45s");
+    Story story = Story.parse(day.toString().strip() + "\n26s agent-fails fir start:db for 45s");
 
     assertThat(story.run(line -> {}).orElseThrow())
         .hasMessageContaining("stopped for db, but they do not both run");
