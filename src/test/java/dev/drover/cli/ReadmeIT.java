@@ -179,6 +179,7 @@ final class ReadmeIT {
   }
 
   private static boolean isTest(Path file) {
-    return file.toString().matches("scenarios/.*\\.yaml|.*\\.feature") && !file.endsWith("cluster.yaml");
+    return file.toString().matches("scenarios/.*\\.yaml|.*\\.feature")
+        && !file.endsWith("cluster.yaml");
   }
 }

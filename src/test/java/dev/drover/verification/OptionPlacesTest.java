@@ -1,6 +1,5 @@
 package dev.drover.verification;
 
-import dev.drover.model.config.SignerConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -11,6 +10,7 @@ import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.OptionUse;
 import dev.drover.format.OptionUse.Target;
 import dev.drover.model.config.SafeToRunTwice;
+import dev.drover.model.config.SignerConfig;
 import dev.drover.model.fact.Finding;
 import java.util.List;
 import java.util.Set;
@@ -164,9 +164,12 @@ class OptionPlacesTest {
       }
       boolean ordersDevices = option.name().equals("priority") && place.isIn(Target.FENCE_DEVICE);
       if (isInScope && place.isIn(option.use().target()) && !ordersDevices) {
-        // A margin makes a unit a signer, whose missing guard is a finding about the whole resource.
+        // A margin makes a unit a signer, whose missing guard is a finding about the whole
+        // resource.
         boolean isMargin = option.name().equals(SignerConfig.MARGIN);
-        assertThat(findings).as(text).allMatch(finding -> isMargin && finding.problem().contains("has no guard"));
+        assertThat(findings)
+            .as(text)
+            .allMatch(finding -> isMargin && finding.problem().contains("has no guard"));
         placesWithEffect++;
       } else {
         assertReported(option, findings, text);

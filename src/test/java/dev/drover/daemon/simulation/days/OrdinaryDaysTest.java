@@ -1,8 +1,5 @@
 package dev.drover.daemon.simulation.days;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import dev.drover.policy.Sweeps;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -10,6 +7,7 @@ import dev.drover.daemon.simulation.Step;
 import dev.drover.daemon.simulation.Story;
 import dev.drover.daemon.simulation.Violation.Guarantee;
 import dev.drover.levels.TestLevel;
+import dev.drover.policy.Sweeps;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -17,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs each ordinary event in each shipped cluster, and a fixed sample of the pairs. */
@@ -36,10 +35,12 @@ class OrdinaryDaysTest {
   private static final String FIXTURE = "scenarios/interruptions/cluster.yaml";
 
   /** These differ little from POSTGRESQL and VALIDATOR_PAIR, so they run only each night. */
-  private static final Set<ShippedCluster> VARIANTS = Set.of(ShippedCluster.REDIS, ShippedCluster.MARIADB, ShippedCluster.HANDOVER);
+  private static final Set<ShippedCluster> VARIANTS =
+      Set.of(ShippedCluster.REDIS, ShippedCluster.MARIADB, ShippedCluster.HANDOVER);
 
   static Stream<ShippedCluster> clusters() {
-    return Stream.of(ShippedCluster.values()).filter(cluster -> Sweeps.IS_EXHAUSTIVE || !VARIANTS.contains(cluster));
+    return Stream.of(ShippedCluster.values())
+        .filter(cluster -> Sweeps.IS_EXHAUSTIVE || !VARIANTS.contains(cluster));
   }
 
   @ParameterizedTest
