@@ -7,6 +7,7 @@ import dev.drover.daemon.simulation.Step;
 import dev.drover.daemon.simulation.Story;
 import dev.drover.daemon.simulation.Violation.Guarantee;
 import dev.drover.levels.TestLevel;
+import dev.drover.policy.Sweeps;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs each ordinary event in each shipped cluster, and a fixed sample of the pairs. */
@@ -32,8 +34,17 @@ class OrdinaryDaysTest {
   /** Scenarios interrupt the transitions of this file. It is no example for operators. */
   private static final String FIXTURE = "scenarios/interruptions/cluster.yaml";
 
+  /** These differ little from POSTGRESQL and VALIDATOR_PAIR, so they run only each night. */
+  private static final Set<ShippedCluster> VARIANTS =
+      Set.of(ShippedCluster.REDIS, ShippedCluster.MARIADB, ShippedCluster.HANDOVER);
+
+  static Stream<ShippedCluster> clusters() {
+    return Stream.of(ShippedCluster.values())
+        .filter(cluster -> Sweeps.IS_EXHAUSTIVE || !VARIANTS.contains(cluster));
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("clusters")
   @Tag(TestLevel.SWEEPS)
   void serviceNeverRunsTwiceIsLeftAloneAndRecovers(ShippedCluster cluster) {
     StringWriter output = new StringWriter();
@@ -90,6 +101,8 @@ class OrdinaryDaysTest {
         "validator-pair:bystander-cannot-start+3+move",
         // The follower fails while a switchover waits for its next block.
         "witnessed-pair:lagging-backup+24+switchover-to-broken-backup",
+        // The healthy service moves, so that another one of equal priority has a node.
+        "failover-reserve:standby-active+1+bystander-cannot-start",
         // The only voter loses its own network.
         "haproxy:full-disk-active+24+switch-20s"
       })
@@ -107,6 +120,15 @@ class OrdinaryDaysTest {
         Story.parse("seed 1, file scenarios/postgresql/cluster.yaml\n" + steps.replace(';', '\n'));
 
     assertEquals(Optional.of(guarantee), story.run(line -> {}).map(found -> found.guarantee));
+  }
+
+  @Test
+  void moveThatDoesNotLetBothServicesRunIsAViolation() {
+    Story day = DayPlan.parse("failover-reserve:standby-active+1+bystander-cannot-start").story(0);
+    Story story = Story.parse(day.toString().strip() + "\n26s agent-fails fir start:db for 45s");
+
+    assertThat(story.run(line -> {}).orElseThrow())
+        .hasMessageContaining("stopped for db, but they do not both run");
   }
 
   @Test
