@@ -1,5 +1,9 @@
 package dev.drover.controller;
 
+import dev.drover.model.plan.HandoverWait;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.common.DefaultScheduler;
@@ -303,6 +307,51 @@ class HandoverEnforcerTest {
     PlannedOperation promotion = operation(Task.PROMOTE, "peer", "node1");
     assertThat(enforcer.permits(promotion, null, fixture.now)).isTrue();
     assertThat(enforcer.permits(promotion, Set.of("peer"), fixture.now)).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void controllerPromotesASignerOnlyWithQuorumEvenIfFencingIsWaived(boolean hasQuorum) throws Exception {
+    fixture = ControllerFixture.settled(
+        """
+        cluster: validator
+        options: {fencing-enabled: false, no-quorum-policy: ignore}
+        nodes: [node1]
+        resources:
+          - clone: peers
+            options: {promotable: true, x-drover-handover-margin: 5s}
+            of: {primitive: peer, agent: "ocf:test:peer"}
+        """);
+    replaceRecord(record().takenOverBy("node1"));
+    if (!hasQuorum) {
+      fixture.controller.quorumLost(ControllerFixture.reportOfStarts("node1", "peer"));
+    }
+
+    change(status -> status.node("node1").attributes().put("master-peer", "10"));
+
+    fixture.finishOperationsExcept("promote peer node1");
+    assertThat(fixture.pendingOperationNames().contains("promote peer node1")).as("%s", fixture.events).isEqualTo(hasQuorum);
+  }
+
+  private void skipWait() {
+    HandoverWait wait = fixture.controller.executionPolicy().orElseThrow().timedWaits().handovers().get(0);
+    change(status -> SignerRecords.skipWait(status, wait));
+  }
+
+  private void replaceRecord(SignerRecord record) {
+    change(status -> status.updateMemory(memory -> memory.withSigners(Map.of("peer", record))));
+  }
+
+  @Test
+  void skippedWaitBeginsAgainWhenAnUnobservedNodeEnds() {
+    setStandby("node1", true);
+    skipWait();
+    assertThat(fixture.pendingOperationNames()).containsExactly(MAKE_ROOM);
+
+    // The node has no claim, so this presence ends at once.
+    replaceRecord(record().withPresence("node1", SignerRecord.Presence.UNOBSERVED));
+
+    assertStarts(false);
   }
 
   @Test
