@@ -23,8 +23,14 @@ steps:
       - time-passes: 8min
     then:
       - stopped: validator
-  - step: it returns
+  - step: it returns, and no longer counts as the last signer
     when:
       - comes-up: pcmk1
     then:
-      - {runs: validator, on: pcmk1}
+      - stopped: validator
+  - step: the backup has waited longer, and takes the first new block
+    when:
+      - chain: resumes
+      - time-passes: 1min
+    then:
+      - {runs: validator, on: pcmk2}

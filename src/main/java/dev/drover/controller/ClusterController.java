@@ -393,6 +393,9 @@ public final class ClusterController {
       if (NodeStateUpdates.hasRebootedUnexpectedly(recorded, report)) {
         memoryRecorder.recordReboot(report.node(), now);
       }
+      if (recorded == null || !NodeStateUpdates.isSameMachineStart(recorded, report)) {
+        handovers.machineRebooted(report.node(), now);
+      }
     }
     if (isNewStart || !wasOnline) {
       current.addEvent(

@@ -81,6 +81,13 @@ final class HandoverEnforcer {
     change((signer, record) -> SignerRecords.update(record, signer, current.state(), now), now);
   }
 
+  /** Makes a node wait for a new block, because it may have lost blocks at which it has signed. */
+  void machineRebooted(String node, Instant now) {
+    if (!signers.isEmpty()) {
+      current.edit(status -> SignerRecords.recordReboot(status, node, now));
+    }
+  }
+
   /** Forgets the block of a node whose machine or follower may have restarted unseen. */
   void daemonStarted(String node, Instant now) {
     signers.forEach(signer -> removeReport(signer, node));

@@ -262,7 +262,8 @@ final class NodeStateUpdates {
         && !isSameMachineStart(recorded, report);
   }
 
-  private static boolean isSameMachineStart(NodeState recorded, NodeReport report) {
+  /** Whether the machine of a report is known to have run since its recorded state. */
+  static boolean isSameMachineStart(NodeState recorded, NodeReport report) {
     return report.machineStartId() != null
         && report.machineStartId().equals(recorded.get(NodeFlag.MACHINE_START_ID));
   }

@@ -1,5 +1,7 @@
 package dev.drover.scheduler;
 
+import dev.drover.model.status.NodeState;
+
 import dev.drover.model.config.BlockTimeFormat;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.ResourceConfig;
@@ -77,7 +79,7 @@ final class HandoverFacts {
         node.id(),
         record.hasSignedLast(node.name()),
         !record.holdersBesides(node.name()).isEmpty(),
-        record.endBesides(node.name()) + signer.marginMs(),
+        record.unrecalledUntil(node.name()) + signer.marginMs(),
         record.blockTimes().getOrDefault(node.name(), 0L),
         node.name().equals(record.skippedOn()));
   }
@@ -105,10 +107,16 @@ final class HandoverFacts {
         signer.role(),
         Duration.ofMillis(signer.marginMs()),
         record.holdersBesides(node).isEmpty()
-            ? Instant.ofEpochMilli(record.endBesides(node))
+            ? Instant.ofEpochMilli(record.unrecalledUntil(node))
             : null,
         blockTime == null ? null : Instant.ofEpochMilli(blockTime),
-        owner != null && record.hasSignedLast(owner) ? owner : null);
+        owner != null && record.hasSignedLast(owner) && isPresent(owner) ? owner : null,
+   owner != null && record.hasRebooted(owner) ? owner : null);
+  }
+
+  /** A node that is away will probably return by a reboot. */
+  private boolean isPresent(String node) {
+    return state.status().findNode(node).filter(NodeState::belongsToCluster).isPresent();
   }
 
   /** A state from a file has no record. */

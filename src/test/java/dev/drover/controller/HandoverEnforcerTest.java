@@ -1,5 +1,8 @@
 package dev.drover.controller;
 
+import dev.drover.protocol.MessageCodec;
+import java.nio.charset.StandardCharsets;
+
 import dev.drover.model.plan.HandoverWait;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,12 +57,17 @@ class HandoverEnforcerTest {
   @BeforeEach
   void startSigner() throws Exception {
     fixture = new ControllerFixture("scenarios/handover/cluster.yaml");
-    fixture.startNodes("node1", "node2");
+    startDaemon("node1", "node1-1", "boot-1");
+fixture.startNodes("node2");
     fixture.finishOperations();
     reportAt(6, "node1", 6);
     fixture.finishOperations();
     assertThat(record().hasSignedLast("node1")).isTrue();
     fixture.now = at(100);
+  }
+
+  private void startDaemon(String node, String daemon, String boot) {
+    fixture.controller.nodeReported(new NodeReport(node, daemon, List.of(), List.of()).with(boot, List.of()), fixture.now);
   }
 
   private static Instant at(int second) {
@@ -159,6 +167,67 @@ class HandoverEnforcerTest {
     fixture.controller.nodeReported(
         new NodeReport("node2", "node2-2", List.of(), List.of()), fixture.now);
     assertStarts(false);
+  }
+
+  @Test
+  void rebootedNodeNeedsABlockAfterItsRebootEvenAfterACleanStopAndAnElection() {
+    setStandby("node2", true);
+    setStandby("node1", true);
+    fixture.now = at(200);
+    startDaemon("node1", "node1-2", "boot-2");
+    fixture.finishOperations();
+    fixture.now = at(300);
+    lead(fixture.replicatedState, ControllerFixture.SCHEDULER);
+
+    reportAt(300, "node1", 205);
+    assertThat(fixture.pendingOperationNames()).isEmpty();
+    reportAt(300, "node1", 206);
+    fixture.finishOperations();
+    assertThat(record().hasSignedLast("node1")).isTrue();
+  }
+
+  @Test
+  void rebootIsNotBeforeTheNewestBlockAndDelaysNoOtherNode() {
+    setStandby("node1", true);
+    reportAt(100, "node2", 104);
+
+    startDaemon("node1", "node1-2", "boot-2");
+
+    assertThat(record().unrecalledUntil("node1")).isEqualTo(at(104).toEpochMilli());
+    assertThat(record().unrecalledUntil("node2")).isEqualTo(at(100).toEpochMilli());
+  }
+
+  @Test
+  void restartOfTheDaemonAndRebootOfTheBackupKeepTheExemption() {
+    setStandby("node1", true);
+
+    startDaemon("node1", "node1-2", "boot-1");
+    startDaemon("node2", "node2-2", "boot-2");
+
+    assertThat(record().hasSignedLast("node1")).isTrue();
+  }
+
+  @Test
+  void rebootEndsASkippedWaitAndMakesTheEndOfAForeignCopyCountOnItsOwnNode() {
+    SignerRecord ended = record().withEnd("node1", 10).withEnd("node2", 30).withSkippedOn("node2");
+
+    SignerRecord rebooted = ended.withReboot("node2", 20);
+
+    assertThat(rebooted.unrecalledUntil("node2")).isEqualTo(30);
+    assertThat(rebooted.skippedOn()).isNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void recordWithoutRebootsKeepsTheExemptionOnlyIfItsSignerRuns(boolean isRunning) throws Exception {
+    setStandby("node1", !isRunning);
+    String stored = new String(MessageCodec.toJson(record()), StandardCharsets.UTF_8).replace(",\"reboots\":{}", "");
+    SignerRecord older = MessageCodec.fromJson(stored.getBytes(StandardCharsets.UTF_8), SignerRecord.class);
+    assertThat(older.reboots()).isNull();
+
+    replaceRecord(older);
+
+    assertThat(record().hasSignedLast("node1")).isEqualTo(isRunning);
   }
 
   @Test

@@ -32,7 +32,7 @@ public final class SignerRecords {
     ClusterState claimed = withClaims(state);
     Map<String, SignerRecord> records = new TreeMap<>(state.status().memory().signerRecords());
     for (SignerConfig signer : SignerConfig.in(state.configuration())) {
-      records.computeIfAbsent(signer.resource(), name -> turnOn(signer, claimed, now));
+      records.compute(signer.resource(), (name, record) -> record == null ? turnOn(signer, claimed, now) : upgrade(record, signer, claimed, now));
     }
     return state.withMemory(state.status().memory().withSigners(records));
   }
@@ -85,13 +85,41 @@ public final class SignerRecords {
         .isPresent();
   }
 
+  /**
+   * Completes a record of release 0.6.0, which says nothing about reboots. Each node counts as rebooted, unless the signer runs there.
+   */
+  private static SignerRecord upgrade(SignerRecord before, SignerConfig signer, ClusterState state, Instant now) {
+    if (before.reboots() != null) {
+      return before;
+    }
+    long time = new BlockReports(signer, state, now).timeOfEnd();
+    SignerRecord record = before.withReboots(Map.of());
+    for (NodeState node : state.status().nodes()) {
+      if (!runsForCluster(signer, node)) {
+        record = record.withReboot(node.name(), time);
+      }
+    }
+    return record;
+  }
+
+  /** Records for all signers that a node's machine is not known to have kept running. */
+  public static void recordReboot(StatusDraft status, String node, Instant now) {
+    ClusterState state = status.toState();
+    Map<String, SignerRecord> records = new TreeMap<>(state.status().memory().signerRecords());
+    for (SignerConfig signer : SignerConfig.in(state.configuration())) {
+      long time = new BlockReports(signer, state, now).timeOfEnd();
+      records.computeIfPresent(signer.resource(), (name, record) -> upgrade(record, signer, state, now).withReboot(node, time));
+    }
+    status.updateMemory(memory -> memory.withSigners(records));
+  }
+
   /** Records the claims that have begun or ended, and the blocks that the nodes hold. */
   public static SignerRecord update(
       SignerRecord before, SignerConfig signer, ClusterState state, Instant now) {
     BlockReports reports = new BlockReports(signer, state, now);
     Set<String> names = new TreeSet<>(before.presences().keySet());
     state.status().nodes().forEach(node -> names.add(node.name()));
-    SignerRecord record = before;
+    SignerRecord record = upgrade(before, signer, state, now);
     for (String name : names) {
       Presence earlier = before.presences().get(name);
       Presence present = findPresence(signer, name, earlier, state);

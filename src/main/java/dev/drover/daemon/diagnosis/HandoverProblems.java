@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 
 /** Finds the signers that wait for a block, and what keeps a handover from working. */
 public final class HandoverProblems extends ProblemSearch {
+  private static final String PURPOSE_OF_WAIT = "The wait keeps it from signing a height twice. Ending it with `skip-wait` can cost the stake, even if all nodes show the same height";
+
   HandoverProblems(ClusterObservation observation) {
     super(observation);
   }
@@ -92,15 +94,19 @@ public final class HandoverProblems extends ProblemSearch {
         wait.blockTime() == null
             ? "Check the follower on " + wait.node()
             : "The chain has halted, or " + wait.node() + " lags";
-    String alternative =
-        wait.lastSigner() == null
-            ? ""
-            : ". On %s, which signed last, it would not have to wait".formatted(wait.lastSigner());
+    String idleChain = wait.blockTime() == null ? "" : ". If the chain is only idle, send a transaction";
     error(
         ProblemId.HANDOVER_STALLED,
         name,
-        "%s. %s%s".formatted(wait.describe(), cause, alternative),
+        "%s. %s%s%s. %s".formatted(wait.describe(), cause, describeLastSigner(wait), idleChain, PURPOSE_OF_WAIT),
         RemedyKind.ASK_WHY.of(name));
+  }
+
+  private static String describeLastSigner(HandoverWait wait) {
+    if (wait.lastSigner() != null) {
+      return ". On %s, which signed last, it would not have to wait".formatted(wait.lastSigner());
+    }
+    return wait.rebootedSigner() == null ? "" : ". %s signed last, but may have lost its newest blocks in a reboot".formatted(wait.rebootedSigner());
   }
 
   private void addFutureBlocks(SignerConfig signer) {

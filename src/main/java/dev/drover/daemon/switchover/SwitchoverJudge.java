@@ -194,7 +194,7 @@ public final class SwitchoverJudge {
 
   private static String describeOverdue(HandoverWait wait) {
     String lastSigner = wait.lastSigner();
-    return "%s has reported no new block within %d s after the margin%s%nhint: check that the chain advances, and that %1$s follows it"
+    return "%s has reported no new block within %d s after the margin%s%nhint: check that the chain advances, and that %1$s follows it; an idle chain needs a transaction"
         .formatted(
             wait.node(),
             HandoverWait.LIMIT.toSeconds(),

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 /** Writes and reads the records of signers in a {@link MemoryElement}. */
 final class SignerElement {
   private static final String NAME = "signer";
+private static final String KEEPS_REBOOTS = "keeps-reboots";
 
   private SignerElement() {}
 
@@ -29,6 +30,11 @@ final class SignerElement {
     record
         .blockTimes()
         .forEach((node, time) -> signer.add("block").with("host", node).with("at-ms", time));
+    Map<String, Long> reboots = record.reboots();
+    if (reboots != null) {
+      signer.with(KEEPS_REBOOTS, "true");
+      reboots.forEach((node, time) -> signer.add("rebooted").with("host", node).with("at-ms", time));
+    }
   }
 
   static Map<String, SignerRecord> readAll(CibDocument document, XmlElement memory)
@@ -49,7 +55,7 @@ final class SignerElement {
               presences,
               readTimes(document, signer, "ended"),
               readTimes(document, signer, "block"),
-              signer.get("skipped-on")));
+              signer.get("skipped-on"), signer.get(KEEPS_REBOOTS) == null ? null : readTimes(document, signer, "rebooted")));
     }
     return records;
   }

@@ -7,14 +7,15 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A signer that waits on a node for a block that is newer than all it may have signed elsewhere.
+ * A signer that waits on a node for a block that is newer than all it may have signed.
  *
  * @param resource the name of the primitive, without instance number
  * @param node the name of the node on which it is to sign
  * @param role the role in which it signs
- * @param endedAt when it ended on the other nodes; null while it may still sign on one
+ * @param endedAt when it ended on the other nodes, or this node rebooted; null while it may still sign on another one
  * @param blockTime the time of the node's newest block; null without a report that counts
  * @param lastSigner the name of the node on which it would not have to wait; null if there is none
+ * @param rebootedSigner the name of the node that had the signer last, if it counts as rebooted
  */
 public record HandoverWait(
     String resource,
@@ -23,7 +24,7 @@ public record HandoverWait(
     Duration margin,
     @Nullable Instant endedAt,
     @Nullable Instant blockTime,
-    @Nullable String lastSigner) {
+    @Nullable String lastSigner, @Nullable String rebootedSigner) {
 
   /** How long after the margin a wait is overdue. */
   public static final Duration LIMIT = Duration.ofSeconds(HandoverState.OVERDUE_SECONDS);
@@ -39,6 +40,11 @@ public record HandoverWait(
   public boolean isOverdue(Instant now) {
     Instant awaited = awaitedTime();
     return awaited != null && !now.isBefore(awaited.plus(LIMIT));
+  }
+
+  /** Whether the signer waits on the node that had it last, because of a reboot. */
+  public boolean followsReboot() {
+    return node.equals(rebootedSigner);
   }
 
   /** Describes the wait as a sentence without its full stop. */

@@ -131,9 +131,9 @@ public enum RemedyKind {
 
   // Signers
   AWAIT_BLOCK(
-      "check that the chain advances, and that %2$s follows it; without a new block, %1$s can safely resume only on the node that signed last",
+      "check that the chain advances, and that %2$s follows it; an idle chain needs a transaction; without a new block, %1$s can safely resume only on the node that signed last, unless that has rebooted",
       ""),
-  AWAIT_CHAIN("leave the signer on its node until the chain resumes", "drover status --full"),
+  AWAIT_CHAIN("leave the signer on its node until the chain resumes; if the chain is only idle, send a transaction", "drover status --full"),
   REPAIR_FOLLOWER(
       "let %1$s catch up, or repair its follower or the check of its block time",
       "drover status --full"),

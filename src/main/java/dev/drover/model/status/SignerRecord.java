@@ -1,5 +1,7 @@
 package dev.drover.model.status;
 
+import java.util.Objects;
+
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param ends when it last ended on each node, since the owner has taken it over
  * @param blockTimes the time of the newest block that each node is known to hold
  * @param skippedOn the node for which an operator has ended the wait; null if there is none
+ * @param reboots when each node has rebooted on which it may have signed since the owner has taken it over; null if a leader of release 0.6.0, which does not keep them, has written the record
  */
 public record SignerRecord(
     long unknownUntil,
@@ -23,7 +26,7 @@ public record SignerRecord(
     Map<String, Presence> presences,
     Map<String, Long> ends,
     Map<String, Long> blockTimes,
-    @Nullable String skippedOn) {
+    @Nullable String skippedOn, @Nullable Map<String, Long> reboots) {
 
   /**
    * Lists why a signer may sign on a node. When that reason is gone, the signer has ended there.
@@ -46,11 +49,12 @@ public record SignerRecord(
     presences = Collections.unmodifiableMap(new TreeMap<>(presences));
     ends = Collections.unmodifiableMap(new TreeMap<>(ends));
     blockTimes = Collections.unmodifiableMap(new TreeMap<>(blockTimes));
+reboots = reboots == null ? null : Collections.unmodifiableMap(new TreeMap<>(reboots));
   }
 
   /** Creates the record of a signer that may have signed anywhere until a time. */
   public static SignerRecord unknownBefore(long time) {
-    return new SignerRecord(time, null, Map.of(), Map.of(), Map.of(), null);
+    return new SignerRecord(time, null, Map.of(), Map.of(), Map.of(), null, Map.of());
   }
 
   /** Returns the other nodes on which the signer has not ended. */
@@ -68,16 +72,30 @@ public record SignerRecord(
         .reduce(unknownUntil, Math::max);
   }
 
-  /** Whether a node has taken the signer over, and no other node has had a claim since. */
-  public boolean hasSignedLast(String node) {
-    return node.equals(owner) && holdersBesides(node).isEmpty() && endBesides(node) == 0;
+  /** Whether a node has rebooted after the signer may have signed there. */
+  public boolean hasRebooted(String node) {
+    return reboots != null && reboots.containsKey(node);
   }
 
-  /** Whether a node holds a block that was made over a margin after the end on all other nodes. */
+  /**
+   * Returns until when signatures may have been made that the client on a node does not recall; 0 if there are none. A reboot can cost a client its newest blocks, and it then signs their heights again. So the node's own end counts too after a reboot.
+   */
+  public long unrecalledUntil(String node) {
+    Long reboot = reboots == null ? null : reboots.get(node);
+    long own = reboot == null ? 0 : Math.max(reboot, ends.getOrDefault(node, 0L));
+    return Math.max(own, endBesides(node));
+  }
+
+  /** Whether a node has taken the signer over, with no reboot and no other node's claim since. */
+  public boolean hasSignedLast(String node) {
+    return node.equals(owner) && holdersBesides(node).isEmpty() && unrecalledUntil(node) == 0;
+  }
+
+  /** Whether a node holds a block that was made over a margin after {@link #unrecalledUntil}. */
   public boolean hasNewBlock(String node, long marginMs) {
     return marginMs > 0
         && holdersBesides(node).isEmpty()
-        && blockTimes.getOrDefault(node, 0L) > endBesides(node) + marginMs;
+        && blockTimes.getOrDefault(node, 0L) > unrecalledUntil(node) + marginMs;
   }
 
   /** Whether the signer may begin to sign on a node. */
@@ -89,14 +107,14 @@ public record SignerRecord(
   public SignerRecord takenOverBy(String node) {
     Map<String, Presence> remaining = new TreeMap<>(presences);
     remaining.put(node, Presence.CLAIMED);
-    return new SignerRecord(0, node, remaining, Map.of(), blockTimes, null);
+    return new SignerRecord(0, node, remaining, Map.of(), blockTimes, null, Map.of());
   }
 
   /** Returns a copy with another presence on a node; null removes it without an end. */
   public SignerRecord withPresence(String node, @Nullable Presence presence) {
     String skipped = presence == Presence.CLAIMED ? null : skippedOn;
     return new SignerRecord(
-        unknownUntil, owner, with(presences, node, presence), ends, blockTimes, skipped);
+        unknownUntil, owner, with(presences, node, presence), ends, blockTimes, skipped, reboots);
   }
 
   /** Returns the record after the signer has ended on a node. No operator has judged that end. */
@@ -106,9 +124,22 @@ public record SignerRecord(
         unknownUntil,
         owner,
         with(presences, node, null),
-        with(ends, node, latest),
-        blockTimes,
-        null);
+        with(ends, node, latest), blockTimes, null, reboots);
+  }
+
+  /** Returns the record after a node has rebooted, which matters only if it may have signed. */
+  public SignerRecord withReboot(String node, long time) {
+    if (!node.equals(owner) && !presences.containsKey(node) && !ends.containsKey(node)) {
+      return this;
+    }
+    Map<String, Long> all = new TreeMap<>(Objects.requireNonNullElse(reboots, Map.of()));
+    all.merge(node, time, Math::max);
+    return withReboots(all).withSkippedOn(node.equals(skippedOn) ? null : skippedOn);
+  }
+
+  /** Returns a copy with other reboots. */
+  public SignerRecord withReboots(@Nullable Map<String, Long> all) {
+    return new SignerRecord(unknownUntil, owner, presences, ends, blockTimes, skippedOn, all);
   }
 
   /**
@@ -121,19 +152,18 @@ public record SignerRecord(
         node.equals(owner) ? null : owner,
         presences,
         with(ends, node, null),
-        with(blockTimes, node, null),
-        skippedOn);
+        with(blockTimes, node, null), skippedOn, reboots == null ? null : with(reboots, node, null));
   }
 
   /** Returns a copy with another block time of a node; null removes it. */
   public SignerRecord withBlockTime(String node, @Nullable Long time) {
     return new SignerRecord(
-        unknownUntil, owner, presences, ends, with(blockTimes, node, time), skippedOn);
+        unknownUntil, owner, presences, ends, with(blockTimes, node, time), skippedOn, reboots);
   }
 
   /** Returns a copy with another node for which an operator has ended the wait. */
   public SignerRecord withSkippedOn(@Nullable String node) {
-    return new SignerRecord(unknownUntil, owner, presences, ends, blockTimes, node);
+    return new SignerRecord(unknownUntil, owner, presences, ends, blockTimes, node, reboots);
   }
 
   private static <V> Map<String, V> with(Map<String, V> map, String node, @Nullable V value) {

@@ -1,5 +1,7 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.controller.gate.SignerRecords;
+
 import dev.drover.controller.PreviousLeaderFencing;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterMemory;
@@ -31,6 +33,9 @@ public final class SimulatedMembership {
   private final QuorumCalculator quorumCalculator;
   private ClusterState initialStateOfNewMembers;
   private List<Partition> partitions = new ArrayList<>();
+
+  /** The members that have booted, and have not been in a partition with quorum since. */
+  private final Set<String> bootedWithoutQuorum = new HashSet<>();
 
   /**
    * Starts with the partitions that the machines form.
@@ -189,6 +194,14 @@ public final class SimulatedMembership {
       boolean hasQuorum) {
     List<String> known = partition.members();
     partition.setMembers(newMembers);
+    for (String node : newMembers) {
+      if (hasQuorum && bootedWithoutQuorum.remove(node)) {
+        // What its own partition has recorded was never replicated.
+        partition.controller().changeStatusWithoutPlanning(status -> SignerRecords.recordReboot(status, node, now()), now());
+      } else if (!hasQuorum && hasJustBooted(node, reports)) {
+        bootedWithoutQuorum.add(node);
+      }
+    }
     if (partition.state().status().quorate() != hasQuorum) {
       partition.updateState(status -> status.setQuorum(hasQuorum));
     }
@@ -206,6 +219,11 @@ public final class SimulatedMembership {
       }
     }
     world.pair().partitionChanged(partition);
+  }
+
+  private boolean hasJustBooted(String node, Map<String, NodeState> reports) {
+    NodeState report = reports.get(node);
+    return report == null || !machines.machine(node).daemonStartId().equals(report.get(NodeFlag.DAEMON_START_ID));
   }
 
   private Instant now() {

@@ -1,16 +1,22 @@
 package dev.drover.daemon.simulation;
 
+import java.util.HashSet;
+import java.util.Set;
+
 /**
  * The validator client of one machine. It votes at the height after each block that its machine
  * gets, from the beginning of its start or promotion to the end of its stop or demotion, even if
- * those fail. Like a real client, it knows only its own votes.
+ * those fail. Like goloop, it knows only its own votes, and recalls them only for the height at which it starts.
  */
 public final class SimulatedSigner {
   private final SimulatedCluster cluster;
   private final SimulatedMachine machine;
 
   /** On the machine's disk, so it outlasts a loss of power, and that of the chain's database. */
-  private long lastSignedHeight;
+  private final Set<Long> signedHeights = new HashSet<>();
+
+  /** The height that the running client has reached; 0 before its first one. */
+  private long openHeight;
 
   SimulatedSigner(SimulatedCluster cluster, SimulatedMachine machine) {
     this.cluster = cluster;
@@ -33,10 +39,22 @@ public final class SimulatedSigner {
   /** Votes at the machine's open height. At the height 0, the key is no validator yet. */
   void vote() {
     long newestBlock = cluster.chain.heightOn(machine.name);
-    if (canSign() && newestBlock > 0 && newestBlock >= lastSignedHeight) {
-      lastSignedHeight = newestBlock + 1;
-      cluster.log(machine.name, "votes at the height " + lastSignedHeight);
-      cluster.votes.add(machine.name, lastSignedHeight);
+    if (!canSign()) {
+      openHeight = 0;
+    } else if (newestBlock > 0 && newestBlock >= openHeight) {
+      boolean isRecalled = openHeight == 0 && signedHeights.contains(newestBlock + 1);
+      openHeight = newestBlock + 1;
+      if (!isRecalled) {
+        signedHeights.add(openHeight);
+        cluster.log(machine.name, "votes at the height " + openHeight);
+        cluster.votes.add(machine.name, openHeight);
+      }
     }
+  }
+
+  /** Ends the client, which has synced its votes, but not its newest blocks. */
+  void powerLost() {
+    openHeight = 0;
+    cluster.chain.loseNewestBlocks(machine.name);
   }
 }

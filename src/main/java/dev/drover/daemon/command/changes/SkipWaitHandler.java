@@ -90,11 +90,15 @@ public final class SkipWaitHandler {
   }
 
   private static String describe(HandoverWait wait) {
-    return "skipped the handover of %s to %s: it may sign again what it has signed on another node"
-        .formatted(wait.resource(), wait.node());
+    return "skipped the handover of %s to %s: it may sign again what it has signed %s"
+ .formatted(wait.resource(), wait.node(), wait.followsReboot() ? "before the reboot" : "on another node");
   }
 
   private static String warnOf(HandoverWait wait) {
+    if (wait.followsReboot()) {
+      return "%s. %s may have lost its newest blocks in a reboot. It would then sign their heights again, even with its record of signatures, and the network may take its stake.%nhint: if the chain cannot advance without this validator, and you accept that risk, add `--accept-double-signing`; see docs/validator.md"
+          .formatted(wait.describe(), wait.node());
+    }
     return "%s. Without that block it may sign again what it has signed on another node, and the network may take its stake.%nhint: if the key has never signed, or you have copied its record of signatures to %s, add `--accept-double-signing`; see docs/handover.md"
         .formatted(wait.describe(), wait.node());
   }

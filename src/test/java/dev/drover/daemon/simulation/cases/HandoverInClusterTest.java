@@ -77,7 +77,7 @@ class HandoverInClusterTest {
           .doesNotContain("or node2 lags");
       cluster.runFor(Duration.ofSeconds(70));
       assertThat(status(cluster))
-          .contains("The chain has halted, or node2 lags. On node1, which signed last");
+          .contains("The chain has halted, or node2 lags", "only idle", "can cost the stake").doesNotContain("would not have to wait");
 
       CommandResponse warning = cluster.send("skip-wait", Map.of("resource", "peer"));
       assertThat(warning.succeeded()).isFalse();
@@ -118,8 +118,7 @@ class HandoverInClusterTest {
   }
 
   @Test
-  void lastSignerResumesAfterALossOfQuorumAndAfterAPowerLossOfAll() {
-    try (ScriptedCluster cluster = start(Setup.Feature.WITNESS, Setup.Feature.SNAPSHOTS)) {
+  void lastSignerResumesAfterALossOfQuorumButWaitsAfterAPowerLossOfAll() { try (ScriptedCluster cluster = start(Setup.Feature.WITNESS, Setup.Feature.SNAPSHOTS)) { Runnable resume =
       cluster.begin(Step.Kind.HALT_CHAIN, "node1");
       List<String> others = List.of("node2", Setup.WITNESS);
       others.forEach(name -> cluster.machine(name).powerOff());
@@ -131,6 +130,12 @@ class HandoverInClusterTest {
       others.forEach(name -> cluster.machine(name).powerOff());
       cluster.machine("node1").powerOff();
       cluster.boot("node1", "node2", Setup.WITNESS);
+      cluster.runFor(Duration.ofSeconds(100));
+      assertThat(cluster.countCalls("start peer")).isEqualTo(2);
+      assertThat(status(cluster)).contains("node1 signed last, but may have lost its newest blocks in a reboot");
+      assertThat(cluster.send("skip-wait", Map.of("resource", "peer")).text()).contains("even with its record of signatures");
+
+      resume.run();
       cluster.awaitRunning("peer", "node1");
     }
   }

@@ -95,7 +95,9 @@ final class TrueState {
       }
       if (machine.signer.canSign()) {
         lastSigner = machine;
-      }
+} else if (machine == lastSigner && !machine.isOn()) {
+lastSigner = null;
+}
       State main = machine.services.state(service.main());
       // A quick start may fall between two observations, but not together with its stop.
       boolean isRestarting = main == State.STOPPING || main == State.STARTING;
@@ -304,7 +306,7 @@ final class TrueState {
         .anyMatch(other -> file.chainServices().stream().anyMatch(other.services::runs));
   }
 
-  /** Whether a machine is the last one on which the signer has had its key. */
+  /** Whether a machine is the last one on which the signer has had its key, and has stayed on. */
   boolean hasSignedLast(SimulatedMachine machine) {
     return machine == lastSigner;
   }
