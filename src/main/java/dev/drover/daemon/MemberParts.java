@@ -1,5 +1,7 @@
 package dev.drover.daemon;
 
+import dev.drover.daemon.command.surveys.AwaitedBlockPoller;
+
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.ConfigurationTextReader.CachedConfigurationReader;
 import dev.drover.controller.transition.RequestedFencing;
@@ -315,6 +317,7 @@ final class MemberParts {
                 runtime.agentQuestions, fencing, runtime.stopRequests, environment::condition));
     observer = new ClusterObserver(commands);
     new StartGuardDistributor(commands).start();
+new AwaitedBlockPoller(commands).start();
     commandRouter = new CommandRouter(commands, observer, failureDetector);
   }
 

@@ -2,8 +2,7 @@ package dev.drover.protocol;
 
 /**
  * Lists what nodes of earlier releases lack, with the version of {@link MessageCodec} that
- * introduced it. Version 2 is that of release 0.3.0, versions 3 and 4 came with 0.4.0, and version
- * 5 with 0.5.0.
+ * introduced it. Version 2 is that of release 0.3.0, versions 3 and 4 came with 0.4.0, version 5 with 0.5.0, version 6 with 0.6.0, and version 7 with 0.7.0.
  */
 public enum Capability {
   /** The node can take part in a cluster with this release. */
@@ -90,7 +89,10 @@ public enum Capability {
   FORMER_NAMES(6),
 
   /** Members read the passwords of alerts from files. */
-  ALERT_SECRET_FILES(6);
+  ALERT_SECRET_FILES(6),
+
+  /** Nodes read a block time when the leader asks for it. */
+  EXTRA_BLOCK_READS(7);
 
   private final int version;
 

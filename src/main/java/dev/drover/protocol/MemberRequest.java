@@ -108,6 +108,15 @@ public sealed interface MemberRequest {
   @Verb("member-check-states")
   record ListCheckStates() implements NodeQuestion {}
 
+  /** Asks the running checks that set an attribute to read and publish their block time now. */
+  @Verb("member-read-block-time")
+  record ReadBlockTime(String attribute) implements NodeQuestion {
+    @Override
+    public Map<String, String> arguments() {
+      return Map.of("attribute", attribute);
+    }
+  }
+
   /** Asks to run the health check with these options once. */
   @Verb("member-try-check")
   record TryCheck(String resource, Map<String, String> options) implements NodeQuestion {

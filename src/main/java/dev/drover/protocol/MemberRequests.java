@@ -13,6 +13,7 @@ import dev.drover.protocol.MemberRequest.GuardUnits;
 import dev.drover.protocol.MemberRequest.HasReach;
 import dev.drover.protocol.MemberRequest.ListCheckStates;
 import dev.drover.protocol.MemberRequest.ListInstalledAgents;
+import dev.drover.protocol.MemberRequest.ReadBlockTime;
 import dev.drover.protocol.MemberRequest.ReadMetadata;
 import dev.drover.protocol.MemberRequest.RecordDeviceTest;
 import dev.drover.protocol.MemberRequest.ShowCondition;
@@ -47,6 +48,7 @@ public final class MemberRequests {
     add(GuardUnits.class, sent -> new GuardUnits(nodeIn(sent), without(NODE, sent)));
     add(HasReach.class, sent -> new HasReach(nodeIn(sent)));
     add(ListCheckStates.class, sent -> new ListCheckStates());
+add(ReadBlockTime.class, sent -> new ReadBlockTime(sent.getOrDefault("attribute", "")));
     add(
         TryCheck.class,
         sent -> new TryCheck(sent.getOrDefault(RESOURCE, ""), without(RESOURCE, sent)));

@@ -27,6 +27,7 @@ import dev.drover.protocol.MemberRequest.HasReach;
 import dev.drover.protocol.MemberRequest.ListCheckStates;
 import dev.drover.protocol.MemberRequest.ListInstalledAgents;
 import dev.drover.protocol.MemberRequest.NodeQuestion;
+import dev.drover.protocol.MemberRequest.ReadBlockTime;
 import dev.drover.protocol.MemberRequest.ReadMetadata;
 import dev.drover.protocol.MemberRequest.ShowUptime;
 import dev.drover.protocol.MemberRequest.TryCheck;
@@ -108,7 +109,9 @@ public final class AgentQuestionHandler {
       fileReader.execute(() -> listReadableSecrets(secrets.references(), respond));
     } else if (question instanceof ListCheckStates) {
       respond.accept(checks.listStates());
-    } else if (question instanceof TryCheck trial) {
+    } else if (question instanceof ReadBlockTime wanted) {
+respond.accept(checks.readBlockTime(wanted.attribute()));
+} else if (question instanceof TryCheck trial) {
       checks.tryCheck(trial, respond);
     } else if (question instanceof GuardUnits units) {
       guardUnits(units, respond);

@@ -42,6 +42,11 @@ public final class CheckQuestionHandler {
     return JsonResponse.of(new States(worstFirst));
   }
 
+  CommandResponse readBlockTime(String attribute) {
+    context.statistics().checks().readBlockTime(attribute);
+    return CommandResponse.ok("");
+  }
+
   void tryCheck(TryCheck request, Consumer<CommandResponse> respond) {
     List<CheckConfig> checks = CheckConfig.allIn(request.options());
     String resource = request.resource();

@@ -1,5 +1,7 @@
 package dev.drover.daemon.leader;
 
+import dev.drover.model.plan.HandoverWait;
+
 import static java.util.function.Predicate.not;
 
 import dev.drover.controller.ActionDispatcher;
@@ -517,6 +519,11 @@ public final class ActiveLeader
   /** Returns whether the reports have arrived for which this leader has waited. */
   public boolean isDeciding() {
     return isDeciding;
+  }
+
+  /** Returns the signers that wait in the latest decision. */
+  public List<HandoverWait> handoverWaits() {
+    return clusterController.executionPolicy().map(policy -> policy.timedWaits().handovers()).orElse(List.of());
   }
 
   /** Returns the token of the latest decision. */

@@ -121,9 +121,17 @@ public final class ResourceChecks {
     return new OperationResult(OperationResult.DONE, code, failure);
   }
 
+  /** Reads and publishes a block time, without an effect on any verdict. Called on any thread. */
+  void readBlockTime(String attribute) {
+    checks.stream()
+        .filter(each -> each.check.readsBlockTime() && attribute.equals(each.check.attribute()))
+        .forEach(each -> host.timer().schedule(Duration.ZERO, each::runExtraRead));
+  }
+
   public void cancel() {
     isCancelled = true;
     checks.forEach(each -> each.running.cancel());
+checks.forEach(each -> each.extraRead.cancel());
   }
 
   private void publish(String attribute, String value, Duration minInterval) {
@@ -150,6 +158,14 @@ public final class ResourceChecks {
   private final class RepeatedCheck {
     private final CheckConfig check;
     private ResourceAgent.RunningCall running = () -> {};
+    private ResourceAgent.RunningCall extraRead = () -> {};
+    private boolean isExtraReadRunning;
+
+    /** Reads are numbered, so that a slow one does not replace the value of a later one. */
+    private long readCount;
+
+    private long regularRead;
+    private long publishedRead;
     private @Nullable BigDecimal lastValue;
     private Duration advancedAt = startTime;
     private Stall stall;
@@ -175,7 +191,33 @@ public final class ResourceChecks {
 
     void run() {
       if (!isCancelled) {
-        running = host.read(resource, check, this::evaluate);
+        regularRead = ++readCount;
+running = host.read(resource, check, this::evaluate);
+      }
+    }
+
+    void runExtraRead() {
+      if (!isCancelled && !isExtraReadRunning) {
+        isExtraReadRunning = true;
+        long number = ++readCount;
+        // Under a name of its own, it does not delay a regular run.
+        extraRead = host.read(resource + "/handover", check, reading -> extraReadEnded(number, reading));
+      }
+    }
+
+    private void extraReadEnded(long number, CheckReading reading) {
+      isExtraReadRunning = false;
+      BigDecimal value = reading.value();
+      if (value != null && !isCancelled) {
+        publishValue(number, value, Duration.ZERO);
+      }
+    }
+
+    private void publishValue(long readNumber, BigDecimal value, Duration minInterval) {
+      String attribute = check.attribute();
+      if (attribute != null && readNumber >= publishedRead) {
+        publishedRead = readNumber;
+        publish(attribute, value.toPlainString(), minInterval);
       }
     }
 
@@ -186,10 +228,7 @@ public final class ResourceChecks {
         finishRun(reading.problem(), reading.problem() == null);
         return;
       }
-      String attribute = check.attribute();
-      if (attribute != null) {
-        publish(attribute, value.toPlainString(), check.publishInterval());
-      }
+      publishValue(regularRead, value, check.publishInterval());
       boolean passes =
           check.advancesWithin().isZero() || (lastValue != null && value.compareTo(lastValue) > 0);
       if (passes || lastValue == null) {
@@ -203,7 +242,8 @@ public final class ResourceChecks {
         return;
       }
       String problem = "the value has stopped at " + value.toPlainString();
-      if (attribute == null) {
+      String attribute = check.attribute();
+if (attribute == null) {
         finishRun(problem, false);
       } else {
         host.readOtherNodes(

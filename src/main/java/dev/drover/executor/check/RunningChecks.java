@@ -25,4 +25,9 @@ public final class RunningChecks {
         .sorted(Comparator.comparing(CheckState::resource).thenComparing(CheckState::check))
         .toList();
   }
+
+  /** Has the checks that set an attribute read their block time once more. */
+  public void readBlockTime(String attribute) {
+    running.forEach(checks -> checks.readBlockTime(attribute));
+  }
 }

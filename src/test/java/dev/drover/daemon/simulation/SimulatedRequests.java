@@ -54,7 +54,10 @@ public final class SimulatedRequests {
   /** What happens once, just before the next check of a service is answered. */
   public final Map<String, Runnable> beforeNextCheck = new HashMap<>();
 
-  private final SimulatedServices services;
+  /** How often checks have asked a service. */
+  public int readCount;
+
+private final SimulatedServices services;
   private final SimulatedChain chain;
 
   private final @Nullable GivenFile file;
@@ -91,7 +94,8 @@ public final class SimulatedRequests {
       if (file != null && file.isNodeCheck(service)) {
         return ResourceAgent.completeWithoutRunning(checkNode(call), whenEnded);
       }
-      boolean answers =
+      readCount++;
+boolean answers =
           !isRefusing
               && !refusingServices.contains(service)
               && services.state(service) != SimulatedServices.State.BROKEN;

@@ -93,6 +93,50 @@ class HandoverInClusterTest {
     }
   }
 
+  /** Lets the signer wait on node2 for a halted chain, and returns what resumes the chain. */
+  private static Runnable waitWithRareChecks(ScriptedCluster cluster) {
+    cluster.succeed("config-apply", forced(FILE.text().replace("interval: 2s", "interval: 10min, startup: 1s")));
+    cluster.runFor(PAUSE);
+    Runnable resume = cluster.begin(Step.Kind.HALT_CHAIN, "node1");
+    cluster.succeed("amend", Operator.nodeAttribute("node1", "standby", "true"));
+    cluster.awaitLog("peer on node2: waits for a block made after");
+    return resume;
+  }
+
+  private static int countReads(ScriptedCluster cluster, Duration time) {
+    int before = cluster.machine("node2").services.requests.readCount;
+    cluster.runFor(time);
+    return cluster.machine("node2").services.requests.readCount - before;
+  }
+
+  @Test
+  void waitEndsWithItsBlockWhateverTheIntervalOfTheCheck() {
+    try (ScriptedCluster cluster = start()) {
+      waitWithRareChecks(cluster).run();
+
+      cluster.runFor(Duration.ofSeconds(9));
+
+      assertThat(cluster.countCalls("stop citizen node2")).as(cluster::log).isOne();
+    }
+  }
+
+  @Test
+  void extraReadsFailNoCheckAndEndWhenTheWaitIsOverdue() {
+    try (ScriptedCluster cluster = start()) {
+      waitWithRareChecks(cluster);
+      cluster.machine("node2").services.requests.isRefusing = true;
+
+      for (int second = 0; second < 60; second++) {
+        assertThat(countReads(cluster, Duration.ofSeconds(1))).isBetween(1, 2);
+      }
+      cluster.runFor(Duration.ofSeconds(6));
+
+      assertThat(countReads(cluster, PAUSE)).isZero();
+      assertThat(cluster.countCalls("stop citizen node2")).isZero();
+      assertThat(status(cluster)).contains("On node1, which signed last");
+    }
+  }
+
   @Test
   void waitIsNotSkippedWhileTheSignerMayRun() {
     try (ScriptedCluster cluster = start()) {
