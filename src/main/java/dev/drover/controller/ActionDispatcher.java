@@ -86,4 +86,9 @@ public interface ActionDispatcher {
   default boolean receivesReportsFrom(String node) {
     return true;
   }
+
+  /** Whether a new daemon follows no further boot, although its report has no id that shows it. */
+  default boolean isBootRecorded(String node) {
+    return false;
+  }
 }

@@ -393,7 +393,8 @@ public final class ClusterController {
       if (NodeStateUpdates.hasRebootedUnexpectedly(recorded, report)) {
         memoryRecorder.recordReboot(report.node(), now);
       }
-      if (recorded == null || !NodeStateUpdates.isSameMachineStart(recorded, report)) {
+      boolean isSameBoot = recorded != null && NodeStateUpdates.isSameMachineStart(recorded, report);
+if (!isSameBoot && !dispatcher.isBootRecorded(report.node())) {
         handovers.machineRebooted(report.node(), now);
       }
     }

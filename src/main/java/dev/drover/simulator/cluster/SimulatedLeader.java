@@ -187,6 +187,11 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
   }
 
   @Override
+  public boolean isBootRecorded(String node) {
+    return world.membership().isBootRecorded(node);
+  }
+
+  @Override
   public void scheduleTimeout(Duration timeout, Consumer<Instant> task) {
     world.timer().schedule(timeout, () -> task.accept(now()));
   }

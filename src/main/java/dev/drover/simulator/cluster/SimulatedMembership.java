@@ -195,11 +195,10 @@ public final class SimulatedMembership {
     List<String> known = partition.members();
     partition.setMembers(newMembers);
     for (String node : newMembers) {
-      if (hasQuorum && bootedWithoutQuorum.remove(node)) {
-        // What its own partition has recorded was never replicated.
+      if (hasQuorum && bootedWithoutQuorum.remove(node) && !partition.state().status().memory().signerRecords().isEmpty()) {
+        // A partition without quorum may have had its first report, but has replicated nothing.
         partition.controller().changeStatusWithoutPlanning(status -> SignerRecords.recordReboot(status, node, now()), now());
-      } else if (!hasQuorum && hasJustBooted(node, reports)) {
-        bootedWithoutQuorum.add(node);
+      
       }
     }
     if (partition.state().status().quorate() != hasQuorum) {
@@ -221,9 +220,15 @@ public final class SimulatedMembership {
     world.pair().partitionChanged(partition);
   }
 
-  private boolean hasJustBooted(String node, Map<String, NodeState> reports) {
-    NodeState report = reports.get(node);
-    return report == null || !machines.machine(node).daemonStartId().equals(report.get(NodeFlag.DAEMON_START_ID));
+  /** Updates all partitions after a machine has booted. */
+  public void machineBooted(String node) {
+    bootedWithoutQuorum.add(node);
+    update();
+  }
+
+  /** Whether a node is a member whose last boot the replicated state knows. */
+  boolean isBootRecorded(String node) {
+    return isMember(node) && !bootedWithoutQuorum.contains(node);
   }
 
   private Instant now() {
