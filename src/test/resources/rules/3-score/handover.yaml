@@ -148,3 +148,13 @@
   silent:
     - changed: {CurrentTime: {seconds: 150}}
     - changed: {CloneOptions: {resource: others}}
+
+"An instance that has the key of the validator without being its signer is banned from its node until a cleanup":
+  fires:
+    given:
+      - InstanceHasKey: [follower, n2]
+      - Resource: {id: "follower:0", baseName: follower, outermost: followers}
+    concludes:
+      - Ban: [followers, n2, "its use of the validator's key"]
+  silent:
+    - changed: {InstanceHasKey: {resource: other}}

@@ -146,6 +146,16 @@ public final class ClusterController {
     return !operationTracker.isEmpty();
   }
 
+  /** Whether this controller decides, and waits for no operation or fencing. */
+  boolean isSettled() {
+    return planning.isPlanning() && !isBusy();
+  }
+
+  /** Whether a primitive is no longer configured. */
+  boolean isRemoved(String primitive) {
+    return claims.isRemoved(primitive);
+  }
+
   /**
    * Whether a node may get a watchdog lease: it is in the cluster, not unclean, and not being
    * fenced.

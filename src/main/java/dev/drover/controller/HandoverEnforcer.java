@@ -1,5 +1,7 @@
 package dev.drover.controller;
 
+import dev.drover.model.plan.PlannedAgentCall;
+
 import dev.drover.controller.gate.BlockReports;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.gate.SignerRecords;
@@ -146,8 +148,24 @@ final class HandoverEnforcer {
   private boolean activatesAfterConflict(PlannedOperation operation) {
     String primitive = primitiveOf(operation);
     return SignerConflict.underPresentNames(current.state()).stream()
-            .anyMatch(conflict -> conflict.resource().equals(primitive))
-        && enters(SignerConfig.roleOf(primitive, configuration), operation.entry().task());
+            .anyMatch(conflict -> conflict.resource().equals(primitive) && forbids(conflict, operation));
+  }
+
+  private boolean forbids(SignerConflict conflict, PlannedOperation operation) {
+    return conflict.concernsOneInstance(configuration)
+        ? conflict.node().equals(ClaimRecorder.activatedNode(operation))
+        : enters(SignerConfig.roleOf(conflict.resource(), configuration), operation.entry().task());
+  }
+
+  /** Returns a call with what its node needs to check the key file before a follower starts. */
+  PlannedAgentCall withKeyFile(PlannedOperation operation, PlannedAgentCall call) {
+    return signers.stream()
+        .filter(signer -> operation.entry().task() == Task.START && signer.startsAsFollower(primitiveOf(operation)))
+        .map(signer -> signer.key().toStartVariables())
+        .filter(variables -> !variables.isEmpty())
+        .findFirst()
+        .map(call::withMeta)
+        .orElse(call);
   }
 
   private static boolean enters(Role role, TaskName task) {

@@ -1,5 +1,7 @@
 package dev.drover.daemon;
 
+import dev.drover.daemon.command.surveys.LoadedKeyPoller;
+
 import dev.drover.daemon.command.surveys.AwaitedBlockPoller;
 
 import dev.drover.change.ConfigurationTextReader;
@@ -318,6 +320,7 @@ final class MemberParts {
     observer = new ClusterObserver(commands);
     new StartGuardDistributor(commands).start();
 new AwaitedBlockPoller(commands).start();
+new LoadedKeyPoller(commands).start();
     commandRouter = new CommandRouter(commands, observer, failureDetector);
   }
 

@@ -92,7 +92,10 @@ public enum Capability {
   ALERT_SECRET_FILES(6),
 
   /** Nodes read a block time when the leader asks for it. */
-  EXTRA_BLOCK_READS(7);
+  EXTRA_BLOCK_READS(7),
+
+/** A leader finds out who has the key of a validator, and nodes check key files. */
+VALIDATOR_KEY(7);
 
   private final int version;
 

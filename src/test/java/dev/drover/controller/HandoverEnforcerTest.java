@@ -1,5 +1,7 @@
 package dev.drover.controller;
 
+import dev.drover.model.config.KeyEndpoint;
+
 import dev.drover.protocol.MessageCodec;
 import java.nio.charset.StandardCharsets;
 
@@ -340,6 +342,27 @@ fixture.startNodes("node2");
     assertThat(enforcer.permits(operation(Task.STOP, "peer", "node1"), null, fixture.now)).isTrue();
     assertThat(enforcer.permits(operation(Task.START, "citizen", "node2"), null, fixture.now))
         .isTrue();
+  }
+
+  @Test
+  void followerWithTheKeyThatTheRulesLeaveRunningCountsAsAnotherSigner() throws Exception {
+    String address = "hx" + "a".repeat(40);
+    Configuration named = edited(file -> file.replace("margin: 5s", "margin: 5s, x-drover-validator-address: " + address));
+    RuleEngine rules = TestRuleEngines.withoutRule(RuleEngine.load(Path.of("rules")), "A signer that has detected another signer is neither started nor promoted until a cleanup");
+    lead(new ClusterState(named, fixture.replicatedState.status()), new Scheduler(rules, DefaultScheduler.optionDefaults()));
+    fixture.finishOperations();
+    KeyEndpoint endpoint = KeyEndpoint.in(named).get(0);
+    KeyRespondent follower = KeyRespondent.find(endpoint, "node2", fixture.controller).orElseThrow();
+
+    for (int second : List.of(100, 110, 111)) {
+      new LoadedKeyRecorder(fixture.controller, endpoint, "node2", at(second)).record(follower, address);
+    }
+
+    assertThat(SignerConflict.allIn(fixture.replicatedState.status().memory())).containsExactlyInAnyOrder(
+            new SignerConflict("citizen", "node2", at(100).toEpochMilli(), SignerConflict.Kind.FOLLOWER_KEY),
+            new SignerConflict("peer", "node2", at(111).toEpochMilli(), SignerConflict.Kind.STRAY_KEY));
+    HandoverEnforcer gate = new HandoverEnforcer(new WorkingState(fixture.replicatedState), () -> {});
+    assertThat(gate.permits(operation(Task.START, "citizen", "node1"), null, at(111))).isFalse();
   }
 
   @Test

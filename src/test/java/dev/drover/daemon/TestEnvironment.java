@@ -1,5 +1,9 @@
 package dev.drover.daemon;
 
+import dev.drover.executor.AgentCall;
+import dev.drover.executor.AgentResult;
+import java.util.LinkedHashMap;
+
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.controller.TransitionPlanner;
@@ -40,7 +44,10 @@ import org.jspecify.annotations.Nullable;
  * The environment of a {@link TestCluster} member: another systemd, and perhaps simulated agents.
  */
 public final class TestEnvironment extends SystemEnvironment {
-  private static final Path RULES = Path.of("rules");
+  /** In the URL of a check, stands for the name of the node that runs it. */
+static final String OWN_NODE = "OWN-NODE";
+
+private static final Path RULES = Path.of("rules");
 
   /** Loaded by the path that commands use, so that the commands of all tests share its engine. */
   private static final Scheduler SCHEDULER = DefaultScheduler.create();
@@ -112,7 +119,15 @@ public final class TestEnvironment extends SystemEnvironment {
 
   @Override
   public ResourceAgent resourceAgent() {
-    return simulatedAgents == null ? super.resourceAgent() : simulatedAgents.agentOf(site.node());
+    return simulatedAgents == null ? this::startWithNodeName : simulatedAgents.agentOf(site.node());
+  }
+
+  /** All nodes share one loopback address, so a server tells their checks apart by the path. */
+  private ResourceAgent.RunningCall startWithNodeName(AgentCall call, Consumer<AgentResult> whenEnded) {
+    Map<String, String> parameters = new LinkedHashMap<>(call.parameters());
+    parameters.computeIfPresent("http", (key, url) -> url.replace(OWN_NODE, site.node()));
+    AgentCall own = new AgentCall(call.agent(), call.resource(), call.task(), call.interval(), call.timeout(), parameters, call.metaAttributes(), call.startDelay());
+    return super.resourceAgent().start(own, whenEnded);
   }
 
   @Override

@@ -58,6 +58,14 @@ class OptionOutcomesTest {
           "x-drover-allow-unconfirmed-stop", "waiverAcceptsFailedStopCommand",
           "x-drover-other-signer-exit-codes", "onlyAListedExitCodeMeansAnotherSigner");
 
+  private static final String KEY_TEST = "dev.drover.daemon.RealValidatorKeyTest";
+
+  /** The methods of that class for the options about keys, which no scenario has. */
+  private static final Map<String, String> TESTS_OF_KEYS =
+      Map.of(
+          "x-drover-validator-address", "onlyAFollowerWithTheKeyIsDetected",
+          "x-drover-follower-key-file", "followerStartsOnlyWithAKeyFileOfItsOwn");
+
   /** No expectation of a scenario tells a reboot from a power-off, so this has its own test. */
   private static final String FENCING_ACTION = "fencing-action";
 
@@ -126,6 +134,7 @@ class OptionOutcomesTest {
   @Test
   void eachOptionHasATest() throws IOException, InputException, ClassNotFoundException {
     Set<String> tested = new HashSet<>(TESTS_OF_AGENT.keySet());
+tested.addAll(TESTS_OF_KEYS.keySet());
     allTrials().forEach(trial -> tested.add(trial.option()));
     for (String cluster : CLUSTERS) {
       assertThat(trialsOf(cluster))
@@ -144,6 +153,7 @@ class OptionOutcomesTest {
                 .toList());
     assertThat(Class.forName(AGENT_TEST))
         .hasDeclaredMethods(TESTS_OF_AGENT.values().toArray(String[]::new));
+assertThat(Class.forName(KEY_TEST)).hasDeclaredMethods(TESTS_OF_KEYS.values().toArray(String[]::new));
   }
 
   @TestFactory

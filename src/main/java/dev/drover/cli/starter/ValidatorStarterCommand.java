@@ -1,8 +1,11 @@
 package dev.drover.cli.starter;
 
+import dev.drover.model.config.KeyFormat;
+
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Writes the starter for a validator that changes places with a follower. */
@@ -26,6 +29,8 @@ abstract class ValidatorStarterCommand extends StarterCommand {
       description = "An address that moves with the validator, if it needs one.")
   private @Nullable String address;
 
+@Mixin private ValidatorKeyOptions keyOptions = new ValidatorKeyOptions();
+
   /** Implements {@code drover config init icon}. */
   @Command(
       name = "icon",
@@ -40,7 +45,7 @@ abstract class ValidatorStarterCommand extends StarterCommand {
 
     @Override
     Starter createStarter() {
-      return createFor("icon", OptionValues.localUrl("--rpc-port", port, "/api/v3"));
+      return createFor("icon", KeyFormat.ICON, OptionValues.localUrl("--rpc-port", port, "/api/v3"));
     }
   }
 
@@ -58,11 +63,11 @@ abstract class ValidatorStarterCommand extends StarterCommand {
 
     @Override
     Starter createStarter() {
-      return createFor("cometbft", OptionValues.localUrl("--rpc-port", port, "/status"));
+      return createFor("cometbft", KeyFormat.COMETBFT, OptionValues.localUrl("--rpc-port", port, "/status"));
     }
   }
 
-  final Starter createFor(String chain, String blockUrl) {
+  final Starter createFor(String chain, KeyFormat keyFormat, String blockUrl) {
     ServiceUnit validator = ServiceUnit.parse("--unit", unitName);
     ServiceUnit follower = ServiceUnit.parse("--follower-unit", followerName);
     List<ServiceUnit> units = List.of(validator, follower);
@@ -73,7 +78,8 @@ abstract class ValidatorStarterCommand extends StarterCommand {
             .put("follower-agent", follower.agent())
             .put("chain", chain)
             .put("block-url", blockUrl);
-    if (address != null) {
+    keyOptions.addTo(values, keyFormat);
+if (address != null) {
       FloatingAddress.parse(address).addTo(values);
     }
     return new Starter(
@@ -82,7 +88,7 @@ abstract class ValidatorStarterCommand extends StarterCommand {
         address == null ? "validator" : "signer",
         values,
         List.of(
-            "Stop every other client that has the key, and check that the follower cannot sign.",
+            keyOptions.describePreparation(),
             ServiceUnit.describeDisabling(units)));
   }
 }

@@ -1,5 +1,8 @@
 package dev.drover.controller.gate;
 
+import java.util.stream.Collectors;
+import dev.drover.model.status.SignerConflict;
+
 import dev.drover.model.Role;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.SignerConfig;
@@ -119,10 +122,12 @@ public final class SignerRecords {
     BlockReports reports = new BlockReports(signer, state, now);
     Set<String> names = new TreeSet<>(before.presences().keySet());
     state.status().nodes().forEach(node -> names.add(node.name()));
+Set<String> copies = findCopiesOfKey(signer, state);
+names.addAll(copies);
     SignerRecord record = upgrade(before, signer, state, now);
     for (String name : names) {
       Presence earlier = before.presences().get(name);
-      Presence present = findPresence(signer, name, earlier, state);
+      Presence present = copies.contains(name) ? Presence.CLAIMED : findPresence(signer, name, earlier, state);
       if (present != earlier) {
         record =
             present == null
@@ -145,6 +150,25 @@ public final class SignerRecords {
             && record.hasNewBlock(owner, signer.marginMs())
         ? record.takenOverBy(owner)
         : record;
+  }
+
+  /**
+   * Names the other clients that have the signer's key. Each has its own record of signatures, so it counts like a further node that is removed at its end. That end then holds on its own node too.
+   */
+  private static Set<String> findCopiesOfKey(SignerConfig signer, ClusterState state) {
+    return SignerConflict.allIn(state.status().memory()).stream()
+        .filter(conflict -> isCopyOfKey(conflict, signer, state))
+        .map(conflict -> conflict.node() + "/" + conflict.resource())
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean isCopyOfKey(SignerConflict conflict, SignerConfig signer, ClusterState state) {
+    List<String> names = conflict.namesIn(state.configuration());
+    return switch (conflict.kind()) {
+      case EXIT -> false;
+      case STRAY_KEY -> names.contains(signer.resource());
+      case FOLLOWER_KEY -> conflict.mayFollowerRun(state) && names.stream().anyMatch(signer::startsAsFollower);
+    };
   }
 
   private static boolean isRemoved(String name, ClusterState state) {

@@ -48,11 +48,13 @@ final class FailureObservations {
   List<Object> toFacts() {
     ClusterState state = observation.state();
     for (SignerConflict conflict : SignerConflict.underPresentNames(state)) {
-      facts.add(
+      if (conflict.kind() == SignerConflict.Kind.EXIT) {
+facts.add(
           new ObservedOtherSigner(
               conflict.resource(),
               conflict.node(),
               AssessmentReport.date(Instant.ofEpochMilli(conflict.time()))));
+}
     }
     decision.executionPolicy().timedWaits().conditions().stream()
         .filter(DoubleRuns::isDoubleRun)

@@ -1,5 +1,8 @@
 package dev.drover.daemon.diagnosis;
 
+import dev.drover.model.config.KeyEndpoint;
+import dev.drover.model.config.ValidatorKey;
+
 import dev.drover.controller.gate.BlockReports;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.Configuration;
@@ -41,15 +44,17 @@ public final class HandoverProblems extends ProblemSearch {
     if (signers.isEmpty()) {
       return List.of();
     }
-    String text = "%s runs a release without the handover: while it leads, %s can sign twice";
+    Capability needed = KeyEndpoint.in(configuration).isEmpty() ? Capability.HANDOVER : Capability.VALIDATOR_KEY;
+String lack = needed == Capability.HANDOVER ? "the handover" : ValidatorKey.ADDRESS;
+String text = "%s runs a release without %s: while it leads, %s can sign twice";
     return members.stream()
-        .filter(member -> versions.hasReportedOlder(member, Capability.HANDOVER))
+        .filter(member -> versions.hasReportedOlder(member, needed))
         .map(
             member ->
                 ClusterProblem.error(
                     ProblemId.HANDOVER_UNSUPPORTED,
                     member,
-                    text.formatted(member, ProblemText.join(signers)),
+                    text.formatted(member, lack, ProblemText.join(signers)),
                     RemedyKind.UPGRADE_NODE.of(member)))
         .toList();
   }

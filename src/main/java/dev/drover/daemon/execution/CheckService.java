@@ -1,5 +1,8 @@
 package dev.drover.daemon.execution;
 
+import dev.drover.executor.check.KeyFileCheck;
+import dev.drover.model.config.ValidatorKey;
+
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
@@ -72,6 +75,17 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
       return ResourceAgent.completeWithoutRunning(
           AgentResult.completed(code, "", Duration.ZERO), whenEnded);
     }
+    Optional<ValidatorKey> key = ValidatorKey.ofStart(call.metaAttributes());
+    return call.task() == Task.START && key.isPresent() ? startFollower(call, new KeyFileCheck(key.get()), whenEnded) : run(call, whenEnded);
+  }
+
+  private RunningCall startFollower(AgentCall start, KeyFileCheck keyFile, Consumer<AgentResult> whenEnded) {
+    CallSequence calls = new CallSequence(this::run);
+    calls.start(keyFile.callBefore(start), result -> keyFile.findRefusal(result).ifPresentOrElse(whenEnded, () -> calls.start(start.followUp(Task.START, result.duration()), whenEnded)));
+    return calls;
+  }
+
+  private RunningCall run(AgentCall call, Consumer<AgentResult> whenEnded) {
     return call.metaAttributes().containsKey(RoleCommand.QUERY.option())
         ? new RoleOperation(agents, timer, call.withoutChecks(), whenEnded).start()
         : agents.start(call.withoutChecks(), whenEnded);

@@ -21,9 +21,10 @@ import java.util.stream.Stream;
  * @param marginMs the margin in milliseconds; 0 if the option is invalid, so that no block counts
  * @param attribute the node attribute with the time of a node's newest block
  * @param followers the primitives whose checks set that attribute, which may include the signer
+ * @param key what the options say about the validator's key
  */
 public record SignerConfig(
-    String resource, Role role, long marginMs, String attribute, List<String> followers) {
+    String resource, Role role, long marginMs, String attribute, List<String> followers, ValidatorKey key) {
 
   /** The resource option that turns the handover on. */
   public static final String MARGIN = "x-drover-handover-margin";
@@ -73,7 +74,7 @@ public record SignerConfig(
             .map(ResourceConfig::id)
             .toList();
     return Stream.of(
-        new SignerConfig(resource.id(), role, parseMargin(margin), attribute, followers));
+        new SignerConfig(resource.id(), role, parseMargin(margin), attribute, followers, ValidatorKey.in(options)));
   }
 
   /** Returns the role in which a primitive would sign, with or without a handover. */
@@ -89,6 +90,11 @@ public record SignerConfig(
   private static boolean contains(ResourceConfig resource, String name) {
     return resource.id().equals(name)
         || resource.members().stream().anyMatch(member -> contains(member, name));
+  }
+
+  /** Whether a primitive follows the chain without the key when it has just started. */
+  public boolean startsAsFollower(String primitive) {
+    return followers.contains(primitive) && (role == Role.PROMOTED || !primitive.equals(resource));
   }
 
   /** Returns the checks that report this signer's block times. */

@@ -34,6 +34,9 @@ public enum RemedyKind {
       "make sure that %1$s has stopped, fix the cause, and then clean up its failures",
       "drover resource cleanup %1$s"),
   STOP_OTHER_SIGNER("find and stop the other signer first", "drover resource cleanup %1$s"),
+  KEEP_ONE_SIGNER("make sure that only one client runs with the validator's key", ""),
+  REPLACE_FOLLOWER_KEY("give %1$s a key of its own on every node first", "drover resource cleanup %1$s"),
+  CORRECT_SIGNER_KEY("correct x-drover-validator-address, or the client's key file before a restart", "drover resource restart %1$s"),
   FIND_FOREIGN_START(
       "find out what started it and prevent that, and then clean it up",
       "drover resource cleanup %1$s"),

@@ -54,7 +54,7 @@ public record TrackedCondition(String name, String subject, boolean isTrue, List
 
   /** Whether this stands for a {@link SignerConflict}, which no decision ends. */
   boolean isSignerConflict() {
-    return isTrue && name.startsWith(SignerConflict.CONDITION_PREFIX);
+    return isTrue && SignerConflict.Kind.ofCondition(name).isPresent();
   }
 
   String key() {

@@ -85,7 +85,8 @@ public final class MemoryFacts {
       nodes.entries().forEach(node -> addAttributes(facts, memory, node, now));
     }
     for (SignerConflict conflict : SignerConflict.underPresentNames(state)) {
-      facts.add(new OtherSignerDetected(conflict.resource(), id(nodes, conflict.node())));
+      String node = id(nodes, conflict.node());
+facts.add(conflict.concernsOneInstance(state.configuration()) ? new InstanceHasKey(conflict.resource(), node) : new OtherSignerDetected(conflict.resource(), node));
     }
     for (TrackedCondition condition : memory.trackedConditions()) {
       int number = 0;

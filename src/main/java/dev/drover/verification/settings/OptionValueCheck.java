@@ -1,5 +1,8 @@
 package dev.drover.verification.settings;
 
+import dev.drover.model.config.KeyMistake;
+import dev.drover.model.config.ValidatorKey;
+
 import dev.drover.model.AgentId;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.Configuration;
@@ -22,8 +25,10 @@ final class OptionValueCheck {
   private static final Duration MAX_NODE_TIMEOUT = Duration.ofMinutes(10);
 
   private final Voters voters;
+private final Configuration configuration;
 
-  OptionValueCheck(Voters voters) {
+  OptionValueCheck(Voters voters, Configuration configuration) {
+this.configuration = configuration;
     this.voters = voters;
   }
 
@@ -34,7 +39,8 @@ final class OptionValueCheck {
       case Configuration.NODE_TIMEOUT -> checkNodeTimeout(setting);
       case "priority" -> checkPriority(setting);
       case "remote-allow-migrate" -> checkGuestMigration(setting);
-      case OtherSignerCodes.OPTION -> checkExitCodes(setting);
+      case ValidatorKey.ADDRESS, ValidatorKey.FOLLOWER_FILE -> checkKey(setting).or(() -> checkUnconditional(setting));
+case OtherSignerCodes.OPTION -> checkExitCodes(setting);
       case GuardedUnits.OPTION, SignerConfig.MARGIN, SignerConfig.ATTRIBUTE, "remote-node" ->
           checkUnconditional(setting);
       default -> Optional.empty();
@@ -104,6 +110,15 @@ final class OptionValueCheck {
                 "in a running cluster the connection migrates with its machine",
                 "remove it, or set `allow-migrate: false`"))
         : Optional.empty();
+  }
+
+  private Optional<Finding> checkKey(PlacedSetting setting) {
+    return SignerConfig.in(configuration).stream()
+        .filter(signer -> setting.place().receivers().anyMatch(each -> each.id().equals(signer.resource())))
+        .flatMap(signer -> KeyMistake.find(signer, configuration).stream())
+        .filter(mistake -> mistake.option().equals(setting.name()))
+        .findFirst()
+        .map(mistake -> setting.lacksProtection("`%s` needs %s".formatted(mistake.option(), mistake.expected()), "correct that, or remove the option"));
   }
 
   private static Optional<Finding> checkExitCodes(PlacedSetting setting) {

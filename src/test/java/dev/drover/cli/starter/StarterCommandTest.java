@@ -1,5 +1,10 @@
 package dev.drover.cli.starter;
 
+import dev.drover.format.yaml.ClusterFiles;
+import dev.drover.model.config.KeyEndpoint;
+import java.util.List;
+import dev.drover.model.config.ValidatorKey;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.format.yaml.ClusterFileReader;
@@ -55,6 +60,8 @@ class StarterCommandTest {
       icon PAIR --address 192.0.2.10/33                    | prefix length
       icon PAIR --unit follower.service                    | the unit `follower` twice
       icon PAIR --unit chain.target                        | a systemd service
+      icon PAIR --validator-address hunter22               | `hx` and 40 hexadecimal digits
+      icon PAIR --follower-key-file /etc/follower.json     | also `--validator-address`
       cometbft PAIR --rpc-port 0                           | a port from 1
       ethereum PAIR --genesis-time 1606824023000           | in seconds
       proxy --node a,b --witness c --address 192.0.2.10/24 | no fencing device for `a`
@@ -97,6 +104,25 @@ class StarterCommandTest {
         file.lines().findFirst().orElseThrow().replace("# yaml-language-server: $schema=", "");
     assertThat(Path.of(URI.create(schema))).isRegularFile();
     CommandResult.run("test --strict", folder).expect(0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"icon, hx, http://127.0.0.1:9000/admin/system", "cometbft, '', http://127.0.0.1:26657/status"})
+  void validatorTakesItsAddressAndTheKeyFileOfItsFollower(String chain, String prefix, String url) throws Exception {
+    String address = prefix + "0123456789".repeat(4);
+
+    String output = init(chain + PAIR + " --follower-key-file /etc/follower.json --validator-address " + address).expect(0);
+
+    assertThat(output).doesNotContain("Without `");
+    List<KeyEndpoint> endpoints = KeyEndpoint.in(ClusterFiles.read(folder.resolve("cluster.yaml")).configuration());
+    assertThat(endpoints).hasSize(1);
+    assertThat(endpoints.get(0).signer().key()).isEqualTo(new ValidatorKey(address, "/etc/follower.json"));
+    assertThat(endpoints.get(0).request().settings()).containsEntry("http", url);
+  }
+
+  @Test
+  void validatorWithoutItsAddressSaysWhatIsNotProtected() {
+    assertThat(init("icon" + PAIR).expect(0)).containsIgnoringWhitespaces("does not notice a follower that signs");
   }
 
   @Test

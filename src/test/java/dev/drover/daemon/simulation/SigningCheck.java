@@ -38,6 +38,11 @@ final class SigningCheck {
     }
   }
 
+  /** Whether a log line reports the validator's key in another client, which no step causes. */
+  static boolean reportsMisplacedKey(String line) {
+    return line.contains("answers with the validator's key") || line.contains("another signer was detected");
+  }
+
   private void stepBegins(Step step) {
     faultsEndMillis = Math.max(faultsEndMillis, cluster.time.millis() + step.durationMillis());
     hasCleanedUp = false;

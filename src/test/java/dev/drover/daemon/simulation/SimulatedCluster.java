@@ -296,6 +296,9 @@ public final class SimulatedCluster implements AutoCloseable {
   void log(String source, String line) {
     trace.accept(BigDecimal.valueOf(time.millis(), 3) + " " + source + ": " + line);
     faults.logged(source, line);
+    if (setup.has(Setup.Feature.ANY_FAULTS) && SigningCheck.reportsMisplacedKey(line)) {
+      violate(Violation.Guarantee.STATUS_TRUTHFUL, "only the signer has the key, but: " + line);
+    }
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.drover.daemon.simulation;
 
+import java.util.Locale;
+
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
@@ -30,6 +32,9 @@ public final class SimulatedRequests {
   public static final String CHECKS =
       ", checks: {height: {http: \"http://192.0.2.1/\", value: /result, attribute: block-height,"
           + " advances-within: 10s, interval: 2s, startup: 4s, failures: 2}}";
+  /** The address of the key that the simulated validator has, without the prefix of its chain. */
+  public static final String VALIDATOR_DIGITS = "2f48b49ca5e8990fddea4d901dc22cd993322ee8";
+
   static final String ROLES =
       "agent: \"systemd:db\", roles: {promote: promote, demote: demote, query: monitor},";
 
@@ -54,17 +59,33 @@ public final class SimulatedRequests {
   /** What happens once, just before the next check of a service is answered. */
   public final Map<String, Runnable> beforeNextCheck = new HashMap<>();
 
+  /** Whether a follower on this machine loads the validator's key. */
+  public boolean followerHasKey;
+
+  /** Whether the signer on this machine loads another key. */
+  public boolean signerLacksKey;
+
+  /** Whether a client with the validator's key runs here that no agent stops. */
+  public boolean hasStrayClient;
+
+  /** How long an answer about the key is on its way. */
+  public Duration keyDelay = Duration.ZERO;
+
   /** How often checks have asked a service. */
   public int readCount;
 
 private final SimulatedServices services;
   private final SimulatedChain chain;
+private final SimulatedCluster cluster;
+private final String machine;
 
   private final @Nullable GivenFile file;
 
   SimulatedRequests(SimulatedServices services, SimulatedCluster cluster, String machine) {
     this.services = services;
     this.chain = cluster.chain;
+this.cluster = cluster;
+this.machine = machine;
     this.file = cluster.setup.file();
     this.height =
         file == null
@@ -87,6 +108,11 @@ private final SimulatedServices services;
           daemon,
           call,
           result -> whenEnded.accept(isUnit && isPromoted(result) ? output("") : result));
+    }
+    if (call.resource().contains("/loaded-key/")) {
+      AgentResult answer = reportKey();
+      cluster.time.after(keyDelay, () -> whenEnded.accept(answer));
+      return () -> {};
     }
     if (call.task() == Task.STATUS) {
       String service = ClusterFile.serviceOf(call.resource().replaceFirst("/.*", ""));
@@ -116,6 +142,20 @@ boolean answers =
                 AgentResult.isRunning(result.operationResult())
                     ? output(isPromoted(result) ? "promoted" : "unpromoted")
                     : result));
+  }
+
+  /** Answers for both ICON and CometBFT, at the port that the signer and its follower share. */
+  private AgentResult reportKey() {
+    boolean isSigning = cluster.machine(machine).signer.canSign();
+    boolean isFollowing = Objects.requireNonNull(file).chainServices().stream().anyMatch(service -> services.state(service).isActive());
+    if (isRefusing || !(isSigning || isFollowing || hasStrayClient)) {
+      return AgentResult.error("Connection refused", Duration.ZERO);
+    }
+    boolean hasKey = hasStrayClient || (isSigning ? !signerLacksKey : followerHasKey);
+    String digits = hasKey ? VALIDATOR_DIGITS : "f".repeat(40);
+    return output("""
+        {"setting": {"address": "hx%s"}, "result": {"validator_info": {"address": "%s"}}}
+        """.formatted(digits, digits.toUpperCase(Locale.ROOT)));
   }
 
   private static String checkNameOf(AgentCall call) {

@@ -1,5 +1,7 @@
 package dev.drover.daemon.command.changes;
 
+import dev.drover.daemon.command.check.ValidatorKeyCheck;
+
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.NodeMode;
 import dev.drover.change.OperatingSettings;
@@ -191,9 +193,8 @@ public final class ConfigurationCommandHandler {
                     HandoverCheck.findProblem(
                         next,
                         request.state().configuration(),
-                        context.site().memberNames(),
-                        stored.versions()));
-    if (problem.isPresent()) {
+                        context.site().memberNames(), stored.versions())).or(() -> ValidatorKeyCheck.findProblem(next, request.state().configuration(), context.site().memberNames(), stored.versions()));
+if (problem.isPresent()) {
       throw new IllegalArgumentException(problem.get());
     }
   }

@@ -6,6 +6,14 @@
     %end
     # On another node, it signs only after a block that was made this long after its end. The clocks must be more exact.
     x-drover-handover-margin: 5s
+    %if validator-address
+    # Each node asks its client which key it has loaded. A follower with this one is stopped until a cleanup.
+    x-drover-validator-address: ${validator-address}
+    %end
+    %if follower-key-file
+    # The follower does not start while this file is missing, or names that address.
+    x-drover-follower-key-file: ${follower-key-file}
+    %end
     # Only Drover can start the unit: no other unit, no socket, and no `systemctl start`.
     x-drover-refuse-foreign-starts: true
   operations: {monitor: 10s, start: {timeout: 100s}, stop: {timeout: 100s}}

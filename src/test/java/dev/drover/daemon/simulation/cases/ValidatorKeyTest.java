@@ -1,0 +1,225 @@
+package dev.drover.daemon.simulation.cases;
+
+import org.junit.jupiter.api.AfterEach;
+import dev.drover.protocol.Capability;
+import dev.drover.daemon.ClusterMember;
+import dev.drover.protocol.ClusterMessage;
+import java.time.Duration;
+import dev.drover.daemon.simulation.GivenFile;
+import java.util.List;
+import java.util.Map;
+import dev.drover.daemon.simulation.Operator;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.drover.daemon.simulation.ScriptedCluster;
+import java.util.Set;
+import dev.drover.daemon.simulation.Setup;
+import dev.drover.daemon.simulation.Step;
+import dev.drover.daemon.simulation.SimulatedMachine;
+import dev.drover.daemon.simulation.SimulatedRequests;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import dev.drover.levels.TestLevel;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests what daemons in virtual time do about the keys with which clients answer. */
+@Tag(TestLevel.SWEEPS)
+class ValidatorKeyTest {
+  private static final GivenFile PAIR = GivenFile.at("src/test/simulation/validators/peer-and-citizen.yaml");
+  private static final GivenFile ROLES = GivenFile.at("src/test/simulation/validators/role-commands.yaml");
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
+  private static final Duration PAUSE = Duration.ofSeconds(30);
+  private static final String DETECTION = "answers with the validator's key";
+  private static final String OTHER_SIGNER = "another signer was detected";
+
+  private ScriptedCluster cluster;
+
+  private void start(GivenFile file) {
+    cluster = new ScriptedCluster(Setup.of(1, file, Set.of()));
+    cluster.boot("pcmk1", "pcmk2");
+    cluster.awaitLeader();
+    cluster.runFor(INTERVAL);
+    cluster.succeed("config-apply", forced(file.text()));
+    cluster.await("a node signs", () -> signs("pcmk1") || signs("pcmk2"));
+    if (!signs("pcmk1")) {
+      setAttribute("pcmk2", "standby", true);
+      setAttribute("pcmk2", "standby", false);
+    }
+    cluster.runFor(PAUSE);
+  }
+
+  @AfterEach
+  void closeCluster() {
+    cluster.close();
+  }
+
+  /** The simulated fence agent lacks the parameters of a real one. */
+  private static Map<String, String> forced(String text) {
+    return Map.of("name", "cluster.yaml", "text", text, "force", "yes");
+  }
+
+  private boolean signs(String node) {
+    return cluster.machine(node).signer.canSign();
+  }
+
+  private SimulatedRequests clientOn(String node) {
+    return cluster.machine(node).services.requests;
+  }
+
+  private void setAttribute(String node, String name, boolean value) {
+    cluster.succeed("amend", Operator.nodeAttribute(node, name, Boolean.toString(value)));
+    cluster.runFor(PAUSE);
+  }
+
+  private void cleanUp(String resource) {
+    cluster.succeed("cleanup", Map.of("resource", resource));
+    cluster.runFor(PAUSE);
+  }
+
+  @Test
+  void followerWithTheKeyStaysStoppedUntilACleanup() {
+    start(PAIR);
+    long starts = cluster.countCalls("start ctzservice");
+    clientOn("pcmk2").followerHasKey = true;
+    cluster.runFor(INTERVAL);
+    assertThat(cluster.isRunning("ctzservice", "pcmk2")).isFalse();
+    cluster.runFor(PAUSE);
+    assertThat(signs("pcmk1")).isTrue();
+
+    for (String node : List.of("pcmk2", "pcmk1")) {
+      cluster.machine(node).reset();
+      cluster.runFor(Duration.ofMinutes(6));
+    }
+    assertThat(cluster.countCalls("start ctzservice")).isEqualTo(starts);
+    cluster.awaitProblem("ctzservice on pcmk2 answered with the validator's key");
+
+    clientOn("pcmk2").followerHasKey = false;
+    cleanUp("ctzservice");
+    assertThat(signs("pcmk1") || signs("pcmk2")).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void lastSignerWaitsAfterItsOwnFollowerOnlyIfThatHadTheKey(boolean hasKey) {
+    start(PAIR);
+    cluster.begin(Step.Kind.HALT_CHAIN, "pcmk1");
+    setAttribute("pcmk2", "standby", true);
+    clientOn("pcmk1").followerHasKey = hasKey;
+    long starts = cluster.countCalls("start ctzservice pcmk1");
+    cluster.succeed("config-apply", forced(PAIR.text().replace("priority: 10", "target-role: Stopped")));
+    cluster.runFor(PAUSE);
+    assertThat(cluster.countCalls("start ctzservice pcmk1")).isEqualTo(starts + 1);
+
+    cluster.succeed("config-apply", forced(PAIR.text()));
+    cluster.runFor(PAUSE);
+
+    assertThat(signs("pcmk1")).isEqualTo(!hasKey);
+  }
+
+  @Test
+  void cleanupBeforeTheFollowerHasStoppedEndsNothing() {
+    start(PAIR);
+    cluster.machine("pcmk2").services.callTimes.put("stop ctzservice", Duration.ofSeconds(15));
+    clientOn("pcmk2").followerHasKey = true;
+    cluster.awaitProblem("It has not stopped yet");
+
+    cleanUp("ctzservice");
+
+    cluster.awaitProblem("It stays stopped");
+    assertThat(cluster.countLogLines(DETECTION)).isOne();
+    assertThat(signs("pcmk1")).isTrue();
+  }
+
+  @Test
+  void keyThatOutlastsTheFollowerStopsTheSignerWhichThenNeedsANewBlock() {
+    start(PAIR);
+    clientOn("pcmk2").hasStrayClient = true;
+    cluster.runFor(INTERVAL.multipliedBy(2));
+    assertThat(signs("pcmk1")).isFalse();
+    cluster.awaitProblem(OTHER_SIGNER);
+
+    cluster.runFor(PAUSE);
+    Runnable resume = cluster.begin(Step.Kind.HALT_CHAIN, "pcmk1");
+    clientOn("pcmk2").hasStrayClient = false;
+    cleanUp("ctzservice");
+    cleanUp("peerservice");
+    assertThat(signs("pcmk1") || signs("pcmk2")).isFalse();
+
+    resume.run();
+    cluster.await("a node signs", () -> signs("pcmk1") || signs("pcmk2"));
+  }
+
+  @Test
+  void maintenanceOnlyReportsTheKey() {
+    start(PAIR);
+    setAttribute("pcmk2", "maintenance", true);
+    long stops = cluster.countCalls("stop");
+    clientOn("pcmk2").followerHasKey = true;
+    cluster.runFor(PAUSE);
+    cluster.awaitProblem("The key of peerservice answers on pcmk2");
+    assertThat(cluster.countCalls("stop")).isEqualTo(stops);
+
+    setAttribute("pcmk2", "maintenance", false);
+
+    assertThat(cluster.isRunning("ctzservice", "pcmk2")).isFalse();
+    assertThat(signs("pcmk1")).isTrue();
+  }
+
+  @Test
+  void signerWithAnotherKeyIsOnlyAProblemAndNoAnswerIsNone() {
+    start(PAIR);
+    clientOn("pcmk1").signerLacksKey = true;
+    cluster.awaitProblem("peerservice on pcmk1 has loaded another key");
+
+    clientOn("pcmk1").isRefusing = true;
+    cluster.runFor(INTERVAL);
+
+    assertThat(cluster.status()).doesNotContain("has loaded");
+    assertThat(signs("pcmk1")).isTrue();
+  }
+
+  @Test
+  void lateAnswerOfTheSignerIsNotAttributedToWhatFollowsIt() {
+    start(PAIR);
+    clientOn("pcmk1").keyDelay = Duration.ofMillis(4900);
+    clientOn("pcmk2").keyDelay = Duration.ofMillis(4900);
+
+    for (String node : List.of("pcmk1", "pcmk2")) {
+      setAttribute(node, "standby", true);
+      setAttribute(node, "standby", false);
+    }
+
+    assertThat(signs("pcmk1")).isTrue();
+    assertThat(cluster.log()).doesNotContain(DETECTION, OTHER_SIGNER);
+  }
+
+  @Test
+  void onlyTheUnpromotedInstanceWithTheKeyIsStopped() {
+    start(ROLES);
+    clientOn("pcmk2").followerHasKey = true;
+    cluster.runFor(PAUSE);
+    assertThat(cluster.isRunning("validator", "pcmk2")).isFalse();
+    assertThat(cluster.countCalls("demote validator pcmk1")).isZero();
+
+    clientOn("pcmk2").followerHasKey = false;
+    cleanUp("validators");
+
+    assertThat(cluster.isRunning("validator", "pcmk2")).isTrue();
+  }
+
+  @Test
+  void addressIsRejectedIfInvalidOrUnknownToAMember() {
+    start(PAIR);
+    assertThat(cluster.send("config-apply", forced(PAIR.text().replace(": hx", ": cx"))).text()).contains("expected `hx` and 40 hexadecimal digits");
+
+    ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
+    SimulatedMachine older = cluster.machine(cluster.awaitFollower());
+    cluster.succeed("config-apply", forced(PAIR.text().replace("x-drover-validator-address", "x-unused")));
+    cluster.runFor(PAUSE);
+    ClusterMessage report = new ClusterMessage.NodeReportMessage(older.member().orElseThrow().nodeWorker().createReport(), Capability.VALIDATOR_KEY.version() - 1);
+    leader.loop().execute(() -> leader.messageReceived(older.identity, null, report));
+
+    assertThat(cluster.send("config-apply", forced(PAIR.text())).text()).contains("runs an older release that would disregard it");
+  }
+}
