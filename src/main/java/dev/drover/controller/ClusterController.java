@@ -403,8 +403,9 @@ public final class ClusterController {
       if (NodeStateUpdates.hasRebootedUnexpectedly(recorded, report)) {
         memoryRecorder.recordReboot(report.node(), now);
       }
-      boolean isSameBoot = recorded != null && NodeStateUpdates.isSameMachineStart(recorded, report);
-if (!isSameBoot && !dispatcher.isBootRecorded(report.node())) {
+      boolean isSameBoot =
+          recorded != null && NodeStateUpdates.isSameMachineStart(recorded, report);
+      if (!isSameBoot && !dispatcher.isBootRecorded(report.node())) {
         handovers.machineRebooted(report.node(), now);
       }
     }

@@ -1,7 +1,5 @@
 package dev.drover.controller;
 
-import dev.drover.model.plan.PlannedAgentCall;
-
 import dev.drover.controller.gate.BlockReports;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.gate.SignerRecords;
@@ -10,6 +8,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SignerConfig;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.HandoverWait;
+import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.InstanceName;
@@ -148,7 +147,8 @@ final class HandoverEnforcer {
   private boolean activatesAfterConflict(PlannedOperation operation) {
     String primitive = primitiveOf(operation);
     return SignerConflict.underPresentNames(current.state()).stream()
-            .anyMatch(conflict -> conflict.resource().equals(primitive) && forbids(conflict, operation));
+        .anyMatch(
+            conflict -> conflict.resource().equals(primitive) && forbids(conflict, operation));
   }
 
   private boolean forbids(SignerConflict conflict, PlannedOperation operation) {
@@ -160,7 +160,10 @@ final class HandoverEnforcer {
   /** Returns a call with what its node needs to check the key file before a follower starts. */
   PlannedAgentCall withKeyFile(PlannedOperation operation, PlannedAgentCall call) {
     return signers.stream()
-        .filter(signer -> operation.entry().task() == Task.START && signer.startsAsFollower(primitiveOf(operation)))
+        .filter(
+            signer ->
+                operation.entry().task() == Task.START
+                    && signer.startsAsFollower(primitiveOf(operation)))
         .map(signer -> signer.key().toStartVariables())
         .filter(variables -> !variables.isEmpty())
         .findFirst()

@@ -1,29 +1,35 @@
 package dev.drover.controller;
 
-import dev.drover.model.status.Claim;
-import dev.drover.model.status.ClusterState;
-import dev.drover.model.status.InstanceName;
+import dev.drover.model.Role;
 import dev.drover.model.config.KeyEndpoint;
-import java.util.List;
+import dev.drover.model.config.SignerConfig;
+import dev.drover.model.status.Claim;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
-import java.util.Optional;
-import dev.drover.state.PlannedOperation;
 import dev.drover.model.status.ResourceHistory;
-import dev.drover.model.Role;
+import dev.drover.state.PlannedOperation;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import dev.drover.model.config.SignerConfig;
 import java.util.TreeSet;
 
 /**
- * What answers at a {@link KeyEndpoint} of one node, as far as the leader knows. An answer counts only if this is the same before its request and after its arrival. So no start, stop or change of role lies between the two.
+ * What answers at a {@link KeyEndpoint} of one node, as far as the leader knows. An answer counts
+ * only if this is the same before its request and after its arrival. So no start, stop or change of
+ * role lies between the two.
  *
  * @param resource the primitive that runs there; the signer if none does
  * @param isUnmanaged whether people may have started or stopped a client there
  * @param daemonStartId changes with each start of the node's daemon
  * @param histories those of the clients, which change with each operation
  */
-public record KeyRespondent(Kind kind, String resource, boolean isUnmanaged, String daemonStartId, List<ResourceHistory> histories) {
+public record KeyRespondent(
+    Kind kind,
+    String resource,
+    boolean isUnmanaged,
+    String daemonStartId,
+    List<ResourceHistory> histories) {
   /** Lists what the cluster runs at an endpoint. */
   public enum Kind {
     SIGNER,
@@ -32,8 +38,9 @@ public record KeyRespondent(Kind kind, String resource, boolean isUnmanaged, Str
   }
 
   /** Returns the respondent; empty while a client changes, or its state is unknown. */
-  public static Optional<KeyRespondent> find(KeyEndpoint endpoint, String name, ClusterController controller) {
-    
+  public static Optional<KeyRespondent> find(
+      KeyEndpoint endpoint, String name, ClusterController controller) {
+
     NodeState node = NodeStateUpdates.findNode(controller.state(), name);
     if (node == null || !node.belongsToCluster() || hasRemovedResource(node, controller)) {
       return Optional.empty();
@@ -44,7 +51,8 @@ public record KeyRespondent(Kind kind, String resource, boolean isUnmanaged, Str
       clients.add(signer.resource());
     }
     List<Claim> claims = node.claims(clients::contains);
-    if (claims.size() > 1 || !clients.stream().allMatch(client -> isSteady(client, node, controller))) {
+    if (claims.size() > 1
+        || !clients.stream().allMatch(client -> isSteady(client, node, controller))) {
       return Optional.empty();
     }
     return Optional.of(
@@ -67,21 +75,26 @@ public record KeyRespondent(Kind kind, String resource, boolean isUnmanaged, Str
   }
 
   private static boolean isSteady(String client, NodeState node, ClusterController controller) {
-    if (controller.pendingOperations().stream().anyMatch(pending -> changesOrProbes(pending.operation(), client, node))) {
+    if (controller.pendingOperations().stream()
+        .anyMatch(pending -> changesOrProbes(pending.operation(), client, node))) {
       return false;
     }
     List<ResourceHistory> histories = historiesOf(client, node);
     List<Claim> claims = node.claims(client::equals);
     // A service that a monitor has found dead has no claim, but may linger until its stop.
-    boolean isKnown = claims.isEmpty()
+    boolean isKnown =
+        claims.isEmpty()
             ? histories.stream().noneMatch(ResourceHistory::mayBeActive)
             : claims.stream().allMatch(claim -> claim.evidence().isObserved());
-    boolean mayAwaitProbe = histories.isEmpty()
-            || histories.stream().anyMatch(history -> history.attributes().containsKey(ResourceHistory.PROBE_AGAIN));
+    boolean mayAwaitProbe =
+        histories.isEmpty()
+            || histories.stream()
+                .anyMatch(history -> history.attributes().containsKey(ResourceHistory.PROBE_AGAIN));
     return isKnown && (!mayAwaitProbe || controller.isSettled());
   }
 
-  private static boolean changesOrProbes(PlannedOperation operation, String client, NodeState node) {
+  private static boolean changesOrProbes(
+      PlannedOperation operation, String client, NodeState node) {
     return operation.node().equals(node.name())
         && operation.entry().intervalMs() == 0
         && InstanceName.primitiveOf(operation.entry().resource()).equals(client);

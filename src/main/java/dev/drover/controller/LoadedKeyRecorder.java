@@ -1,15 +1,15 @@
 package dev.drover.controller;
 
-import java.util.stream.Collectors;
-import java.time.Duration;
-import java.time.Instant;
 import dev.drover.model.config.KeyEndpoint;
 import dev.drover.model.status.NameList;
 import dev.drover.model.status.NodeFlag;
+import dev.drover.model.status.SignerConflict;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
-import dev.drover.model.status.SignerConflict;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Records what follows from the key that answers at one endpoint of one node. */
 public final class LoadedKeyRecorder {
@@ -21,7 +21,8 @@ public final class LoadedKeyRecorder {
   private final String node;
   private final Instant now;
 
-  public LoadedKeyRecorder(ClusterController controller, KeyEndpoint endpoint, String node, Instant now) {
+  public LoadedKeyRecorder(
+      ClusterController controller, KeyEndpoint endpoint, String node, Instant now) {
     this.controller = controller;
     this.endpoint = endpoint;
     this.node = node;
@@ -45,13 +46,21 @@ public final class LoadedKeyRecorder {
       return;
     }
     if (asked.kind() == KeyRespondent.Kind.NOTHING || isLeftRunning(asked.resource())) {
-      detect(SignerConflict.Kind.STRAY_KEY, endpoint.signer().resource(), "another signer was detected (its key answers on this node, which may not sign)");
+      detect(
+          SignerConflict.Kind.STRAY_KEY,
+          endpoint.signer().resource(),
+          "another signer was detected (its key answers on this node, which may not sign)");
     } else {
-      detect(SignerConflict.Kind.FOLLOWER_KEY, asked.resource(), "answers with the validator's key, although it may not sign");
+      detect(
+          SignerConflict.Kind.FOLLOWER_KEY,
+          asked.resource(),
+          "answers with the validator's key, although it may not sign");
     }
   }
 
-  /** Whether the rules do not stop a follower that was detected, as under a policy that holds it. */
+  /**
+   * Whether the rules do not stop a follower that was detected, as under a policy that holds it.
+   */
   private boolean isLeftRunning(String follower) {
     return controller.isSettled()
         && findConflict(SignerConflict.Kind.FOLLOWER_KEY, follower)
@@ -62,19 +71,25 @@ public final class LoadedKeyRecorder {
   private void detect(SignerConflict.Kind kind, String resource, String event) {
     if (findConflict(kind, resource).isEmpty()) {
       SignerConflict conflict = new SignerConflict(resource, node, now.toEpochMilli(), kind);
-      controller.changeStatus(status -> status.updateMemory(conflict::addTo), EventLine.problem("%s on %s: %s".formatted(resource, node, event)), now);
+      controller.changeStatus(
+          status -> status.updateMemory(conflict::addTo),
+          EventLine.problem("%s on %s: %s".formatted(resource, node, event)),
+          now);
     }
   }
 
   private Optional<SignerConflict> findConflict(SignerConflict.Kind kind, String resource) {
     return SignerConflict.allIn(controller.state().status().memory()).stream()
-        .filter(each -> each.kind() == kind && each.resource().equals(resource) && each.node().equals(node))
+        .filter(
+            each ->
+                each.kind() == kind && each.resource().equals(resource) && each.node().equals(node))
         .findFirst();
   }
 
   /** Adds the endpoint to a flag, or removes it. Endpoints of former configurations are dropped. */
   private void mark(NodeFlag<NameList> flag, boolean isMarked) {
-    NameList before = controller.state().status().findNode(node).orElseThrow().get(flag, NameList.NONE);
+    NameList before =
+        controller.state().status().findNode(node).orElseThrow().get(flag, NameList.NONE);
     if (before.contains(endpoint.name()) == isMarked) {
       return;
     }
@@ -83,6 +98,7 @@ public final class LoadedKeyRecorder {
             .map(KeyEndpoint::name)
             .filter(name -> name.equals(endpoint.name()) ? isMarked : before.contains(name))
             .collect(Collectors.toCollection(TreeSet::new));
-    controller.changeStatusWithoutPlanning(status -> status.node(node).set(flag, names.isEmpty() ? null : NameList.of(names)), now);
+    controller.changeStatusWithoutPlanning(
+        status -> status.node(node).set(flag, names.isEmpty() ? null : NameList.of(names)), now);
   }
 }

@@ -1,16 +1,14 @@
 package dev.drover.daemon;
 
-import dev.drover.daemon.command.surveys.LoadedKeyPoller;
-
-import dev.drover.daemon.command.surveys.AwaitedBlockPoller;
-
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.ConfigurationTextReader.CachedConfigurationReader;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.daemon.alerts.AlertSender;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.routing.CommandRouter;
+import dev.drover.daemon.command.surveys.AwaitedBlockPoller;
 import dev.drover.daemon.command.surveys.ClusterObserver;
+import dev.drover.daemon.command.surveys.LoadedKeyPoller;
 import dev.drover.daemon.command.surveys.StartGuardDistributor;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeContext;
@@ -319,8 +317,8 @@ final class MemberParts {
                 runtime.agentQuestions, fencing, runtime.stopRequests, environment::condition));
     observer = new ClusterObserver(commands);
     new StartGuardDistributor(commands).start();
-new AwaitedBlockPoller(commands).start();
-new LoadedKeyPoller(commands).start();
+    new AwaitedBlockPoller(commands).start();
+    new LoadedKeyPoller(commands).start();
     commandRouter = new CommandRouter(commands, observer, failureDetector);
   }
 

@@ -2,7 +2,8 @@ package dev.drover.protocol;
 
 /**
  * Lists what nodes of earlier releases lack, with the version of {@link MessageCodec} that
- * introduced it. Version 2 is that of release 0.3.0, versions 3 and 4 came with 0.4.0, version 5 with 0.5.0, version 6 with 0.6.0, and version 7 with 0.7.0.
+ * introduced it. Version 2 is that of release 0.3.0, versions 3 and 4 came with 0.4.0, version 5
+ * with 0.5.0, version 6 with 0.6.0, and version 7 with 0.7.0.
  */
 public enum Capability {
   /** The node can take part in a cluster with this release. */
@@ -94,8 +95,8 @@ public enum Capability {
   /** Nodes read a block time when the leader asks for it. */
   EXTRA_BLOCK_READS(7),
 
-/** A leader finds out who has the key of a validator, and nodes check key files. */
-VALIDATOR_KEY(7);
+  /** A leader finds out who has the key of a validator, and nodes check key files. */
+  VALIDATOR_KEY(7);
 
   private final int version;
 

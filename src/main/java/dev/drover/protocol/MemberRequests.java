@@ -48,7 +48,7 @@ public final class MemberRequests {
     add(GuardUnits.class, sent -> new GuardUnits(nodeIn(sent), without(NODE, sent)));
     add(HasReach.class, sent -> new HasReach(nodeIn(sent)));
     add(ListCheckStates.class, sent -> new ListCheckStates());
-add(ReadBlockTime.class, sent -> new ReadBlockTime(sent.getOrDefault("attribute", "")));
+    add(ReadBlockTime.class, sent -> new ReadBlockTime(sent.getOrDefault("attribute", "")));
     add(
         TryCheck.class,
         sent -> new TryCheck(sent.getOrDefault(RESOURCE, ""), without(RESOURCE, sent)));

@@ -1,7 +1,5 @@
 package dev.drover.scheduler;
 
-import dev.drover.model.status.NodeState;
-
 import dev.drover.model.config.BlockTimeFormat;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.ResourceConfig;
@@ -13,6 +11,7 @@ import dev.drover.model.fact.HandoverState;
 import dev.drover.model.fact.Signer;
 import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
 import dev.drover.model.status.SignerRecord;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.facts.NodeTable;
@@ -111,7 +110,7 @@ final class HandoverFacts {
             : null,
         blockTime == null ? null : Instant.ofEpochMilli(blockTime),
         owner != null && record.hasSignedLast(owner) && isPresent(owner) ? owner : null,
-   owner != null && record.hasRebooted(owner) ? owner : null);
+        owner != null && record.hasRebooted(owner) ? owner : null);
   }
 
   /** A node that is away will probably return by a reboot. */

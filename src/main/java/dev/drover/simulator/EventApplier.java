@@ -224,7 +224,7 @@ final class EventApplier {
     }
     if (event instanceof NodeEvent.Boots) {
       machines.boot(node, event.description());
-membership.machineBooted(node);
+      membership.machineBooted(node);
     } else if (event instanceof NodeEvent.LosesPower) {
       machines.powerOff(node, event.description(), false);
       membership.update();

@@ -1,14 +1,5 @@
 package dev.drover.controller;
 
-import dev.drover.model.config.KeyEndpoint;
-
-import dev.drover.protocol.MessageCodec;
-import java.nio.charset.StandardCharsets;
-
-import dev.drover.model.plan.HandoverWait;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.common.DefaultScheduler;
@@ -17,7 +8,9 @@ import dev.drover.controller.gate.SignerRecords;
 import dev.drover.controller.transition.ResourceCleanup;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.KeyEndpoint;
 import dev.drover.model.config.SignerConfig;
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
@@ -27,6 +20,7 @@ import dev.drover.model.status.SignerRecord;
 import dev.drover.model.task.Task;
 import dev.drover.protocol.FencingAssignment;
 import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.MessageCodec;
 import dev.drover.protocol.NodeReport;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.TestRuleEngines;
@@ -36,6 +30,7 @@ import dev.drover.state.OperationHistoryWriter.HistoryEntry;
 import dev.drover.state.PlannedOperation;
 import dev.drover.state.StatusDraft;
 import dev.drover.state.StatusPatch;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -46,6 +41,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests which reports and ends count for a handover. The margin is 5 s, and node1 signs at first.
@@ -60,7 +57,7 @@ class HandoverEnforcerTest {
   void startSigner() throws Exception {
     fixture = new ControllerFixture("scenarios/handover/cluster.yaml");
     startDaemon("node1", "node1-1", "boot-1");
-fixture.startNodes("node2");
+    fixture.startNodes("node2");
     fixture.finishOperations();
     reportAt(6, "node1", 6);
     fixture.finishOperations();
@@ -69,7 +66,8 @@ fixture.startNodes("node2");
   }
 
   private void startDaemon(String node, String daemon, String boot) {
-    fixture.controller.nodeReported(new NodeReport(node, daemon, List.of(), List.of()).with(boot, List.of()), fixture.now);
+    fixture.controller.nodeReported(
+        new NodeReport(node, daemon, List.of(), List.of()).with(boot, List.of()), fixture.now);
   }
 
   private static Instant at(int second) {
@@ -221,10 +219,14 @@ fixture.startNodes("node2");
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void recordWithoutRebootsKeepsTheExemptionOnlyIfItsSignerRuns(boolean isRunning) throws Exception {
+  void recordWithoutRebootsKeepsTheExemptionOnlyIfItsSignerRuns(boolean isRunning)
+      throws Exception {
     setStandby("node1", !isRunning);
-    String stored = new String(MessageCodec.toJson(record()), StandardCharsets.UTF_8).replace(",\"reboots\":{}", "");
-    SignerRecord older = MessageCodec.fromJson(stored.getBytes(StandardCharsets.UTF_8), SignerRecord.class);
+    String stored =
+        new String(MessageCodec.toJson(record()), StandardCharsets.UTF_8)
+            .replace(",\"reboots\":{}", "");
+    SignerRecord older =
+        MessageCodec.fromJson(stored.getBytes(StandardCharsets.UTF_8), SignerRecord.class);
     assertThat(older.reboots()).isNull();
 
     replaceRecord(older);
@@ -347,21 +349,35 @@ fixture.startNodes("node2");
   @Test
   void followerWithTheKeyThatTheRulesLeaveRunningCountsAsAnotherSigner() throws Exception {
     String address = "hx" + "a".repeat(40);
-    Configuration named = edited(file -> file.replace("margin: 5s", "margin: 5s, x-drover-validator-address: " + address));
-    RuleEngine rules = TestRuleEngines.withoutRule(RuleEngine.load(Path.of("rules")), "A signer that has detected another signer is neither started nor promoted until a cleanup");
-    lead(new ClusterState(named, fixture.replicatedState.status()), new Scheduler(rules, DefaultScheduler.optionDefaults()));
+    Configuration named =
+        edited(
+            file ->
+                file.replace("margin: 5s", "margin: 5s, x-drover-validator-address: " + address));
+    RuleEngine rules =
+        TestRuleEngines.withoutRule(
+            RuleEngine.load(Path.of("rules")),
+            "A signer that has detected another signer is neither started nor promoted until a cleanup");
+    lead(
+        new ClusterState(named, fixture.replicatedState.status()),
+        new Scheduler(rules, DefaultScheduler.optionDefaults()));
     fixture.finishOperations();
     KeyEndpoint endpoint = KeyEndpoint.in(named).get(0);
-    KeyRespondent follower = KeyRespondent.find(endpoint, "node2", fixture.controller).orElseThrow();
+    KeyRespondent follower =
+        KeyRespondent.find(endpoint, "node2", fixture.controller).orElseThrow();
 
     for (int second : List.of(100, 110, 111)) {
-      new LoadedKeyRecorder(fixture.controller, endpoint, "node2", at(second)).record(follower, address);
+      new LoadedKeyRecorder(fixture.controller, endpoint, "node2", at(second))
+          .record(follower, address);
     }
 
-    assertThat(SignerConflict.allIn(fixture.replicatedState.status().memory())).containsExactlyInAnyOrder(
-            new SignerConflict("citizen", "node2", at(100).toEpochMilli(), SignerConflict.Kind.FOLLOWER_KEY),
-            new SignerConflict("peer", "node2", at(111).toEpochMilli(), SignerConflict.Kind.STRAY_KEY));
-    HandoverEnforcer gate = new HandoverEnforcer(new WorkingState(fixture.replicatedState), () -> {});
+    assertThat(SignerConflict.allIn(fixture.replicatedState.status().memory()))
+        .containsExactlyInAnyOrder(
+            new SignerConflict(
+                "citizen", "node2", at(100).toEpochMilli(), SignerConflict.Kind.FOLLOWER_KEY),
+            new SignerConflict(
+                "peer", "node2", at(111).toEpochMilli(), SignerConflict.Kind.STRAY_KEY));
+    HandoverEnforcer gate =
+        new HandoverEnforcer(new WorkingState(fixture.replicatedState), () -> {});
     assertThat(gate.permits(operation(Task.START, "citizen", "node1"), null, at(111))).isFalse();
   }
 
@@ -403,9 +419,11 @@ fixture.startNodes("node2");
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void controllerPromotesASignerOnlyWithQuorumEvenIfFencingIsWaived(boolean hasQuorum) throws Exception {
-    fixture = ControllerFixture.settled(
-        """
+  void controllerPromotesASignerOnlyWithQuorumEvenIfFencingIsWaived(boolean hasQuorum)
+      throws Exception {
+    fixture =
+        ControllerFixture.settled(
+            """
         cluster: validator
         options: {fencing-enabled: false, no-quorum-policy: ignore}
         nodes: [node1]
@@ -422,11 +440,14 @@ fixture.startNodes("node2");
     change(status -> status.node("node1").attributes().put("master-peer", "10"));
 
     fixture.finishOperationsExcept("promote peer node1");
-    assertThat(fixture.pendingOperationNames().contains("promote peer node1")).as("%s", fixture.events).isEqualTo(hasQuorum);
+    assertThat(fixture.pendingOperationNames().contains("promote peer node1"))
+        .as("%s", fixture.events)
+        .isEqualTo(hasQuorum);
   }
 
   private void skipWait() {
-    HandoverWait wait = fixture.controller.executionPolicy().orElseThrow().timedWaits().handovers().get(0);
+    HandoverWait wait =
+        fixture.controller.executionPolicy().orElseThrow().timedWaits().handovers().get(0);
     change(status -> SignerRecords.skipWait(status, wait));
   }
 

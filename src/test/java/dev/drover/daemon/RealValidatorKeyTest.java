@@ -1,27 +1,26 @@
 package dev.drover.daemon;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.time.Instant;
-import java.util.Locale;
-import java.util.Map;
-import dev.drover.protocol.OperatorRequest;
-import java.nio.file.Path;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import dev.drover.levels.TestLevel;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.drover.levels.TestLevel;
+import dev.drover.protocol.OperatorRequest;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Runs a validator pair on real daemons, beside a server that answers like goloop. */
 @ResourceLock(TestCluster.SECOND_LOCK)
@@ -79,7 +78,8 @@ class RealValidatorKeyTest {
       if (!isSigner && !cluster.isRunning("follower", path[1])) {
         return;
       }
-      String body = path[2].equals("admin/system") && exchange.getRequestMethod().equals("GET")
+      String body =
+          path[2].equals("admin/system") && exchange.getRequestMethod().equals("GET")
               ? "{\"setting\":{\"address\":\"%s\"}}".formatted(isSigner ? ADDRESS : followerAddress)
               : "{\"result\":{\"time_stamp\":%d}}".formatted(Instant.now().toEpochMilli() * 1000);
       exchange.sendResponseHeaders(200, body.length());
@@ -88,21 +88,36 @@ class RealValidatorKeyTest {
   }
 
   private void applyFile() throws Exception {
-    cluster.applyConfiguration(FILE.formatted(ADDRESS, keyFile, server.getAddress().getPort(), TestEnvironment.OWN_NODE, INTERVAL.toSeconds()));
+    cluster.applyConfiguration(
+        FILE.formatted(
+            ADDRESS,
+            keyFile,
+            server.getAddress().getPort(),
+            TestEnvironment.OWN_NODE,
+            INTERVAL.toSeconds()));
   }
 
   private void writeKeyFile(String address) throws IOException {
-    Files.writeString(keyFile, "{\"address\": \"%s\", \"ciphertext\": \"hunter22\"}".formatted(address));
+    Files.writeString(
+        keyFile, "{\"address\": \"%s\", \"ciphertext\": \"hunter22\"}".formatted(address));
   }
 
   private void awaitSignerOn(String node) {
-    cluster.waitUntil("the pair runs, with the signer on " + node,
-        () -> cluster.isRunning("signer", node) && cluster.isRunning("follower", cluster.otherMember(node)) && cluster.isIdle());
+    cluster.waitUntil(
+        "the pair runs, with the signer on " + node,
+        () ->
+            cluster.isRunning("signer", node)
+                && cluster.isRunning("follower", cluster.otherMember(node))
+                && cluster.isIdle());
   }
 
   private void switchOver() throws Exception {
-    OperatorRequest.Encoded request = new OperatorRequest.BeginSwitchover("signer", "b", Duration.ofMinutes(5), true, false).encode();
-    cluster.waitUntil("the switchover begins", () -> cluster.sendCommand(request.verb(), request.arguments().values()).succeeded());
+    OperatorRequest.Encoded request =
+        new OperatorRequest.BeginSwitchover("signer", "b", Duration.ofMinutes(5), true, false)
+            .encode();
+    cluster.waitUntil(
+        "the switchover begins",
+        () -> cluster.sendCommand(request.verb(), request.arguments().values()).succeeded());
   }
 
   @Test
@@ -137,7 +152,8 @@ class RealValidatorKeyTest {
 
     writeKeyFile(ADDRESS.toUpperCase(Locale.ROOT));
     cluster.sendCommand("cleanup", Map.of("resource", "follower"));
-    cluster.waitUntil("the address is found", () -> cluster.isLogged("names the validator's address"));
+    cluster.waitUntil(
+        "the address is found", () -> cluster.isLogged("names the validator's address"));
     assertThat(folder.resolve("calls")).content().doesNotContain("start follower");
 
     writeKeyFile(OTHER_ADDRESS);

@@ -1,9 +1,5 @@
 package dev.drover.daemon;
 
-import dev.drover.executor.AgentCall;
-import dev.drover.executor.AgentResult;
-import java.util.LinkedHashMap;
-
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.controller.TransitionPlanner;
@@ -11,6 +7,8 @@ import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.LocalMachine;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.rules.PlannerLoader;
+import dev.drover.executor.AgentCall;
+import dev.drover.executor.AgentResult;
 import dev.drover.executor.Examiner;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.ProcessWatch.ProcessTable;
@@ -29,6 +27,7 @@ import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,9 +44,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TestEnvironment extends SystemEnvironment {
   /** In the URL of a check, stands for the name of the node that runs it. */
-static final String OWN_NODE = "OWN-NODE";
+  static final String OWN_NODE = "OWN-NODE";
 
-private static final Path RULES = Path.of("rules");
+  private static final Path RULES = Path.of("rules");
 
   /** Loaded by the path that commands use, so that the commands of all tests share its engine. */
   private static final Scheduler SCHEDULER = DefaultScheduler.create();
@@ -123,10 +122,20 @@ private static final Path RULES = Path.of("rules");
   }
 
   /** All nodes share one loopback address, so a server tells their checks apart by the path. */
-  private ResourceAgent.RunningCall startWithNodeName(AgentCall call, Consumer<AgentResult> whenEnded) {
+  private ResourceAgent.RunningCall startWithNodeName(
+      AgentCall call, Consumer<AgentResult> whenEnded) {
     Map<String, String> parameters = new LinkedHashMap<>(call.parameters());
     parameters.computeIfPresent("http", (key, url) -> url.replace(OWN_NODE, site.node()));
-    AgentCall own = new AgentCall(call.agent(), call.resource(), call.task(), call.interval(), call.timeout(), parameters, call.metaAttributes(), call.startDelay());
+    AgentCall own =
+        new AgentCall(
+            call.agent(),
+            call.resource(),
+            call.task(),
+            call.interval(),
+            call.timeout(),
+            parameters,
+            call.metaAttributes(),
+            call.startDelay());
     return super.resourceAgent().start(own, whenEnded);
   }
 

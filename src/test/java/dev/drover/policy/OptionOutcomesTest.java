@@ -134,7 +134,7 @@ class OptionOutcomesTest {
   @Test
   void eachOptionHasATest() throws IOException, InputException, ClassNotFoundException {
     Set<String> tested = new HashSet<>(TESTS_OF_AGENT.keySet());
-tested.addAll(TESTS_OF_KEYS.keySet());
+    tested.addAll(TESTS_OF_KEYS.keySet());
     allTrials().forEach(trial -> tested.add(trial.option()));
     for (String cluster : CLUSTERS) {
       assertThat(trialsOf(cluster))
@@ -153,7 +153,8 @@ tested.addAll(TESTS_OF_KEYS.keySet());
                 .toList());
     assertThat(Class.forName(AGENT_TEST))
         .hasDeclaredMethods(TESTS_OF_AGENT.values().toArray(String[]::new));
-assertThat(Class.forName(KEY_TEST)).hasDeclaredMethods(TESTS_OF_KEYS.values().toArray(String[]::new));
+    assertThat(Class.forName(KEY_TEST))
+        .hasDeclaredMethods(TESTS_OF_KEYS.values().toArray(String[]::new));
   }
 
   @TestFactory

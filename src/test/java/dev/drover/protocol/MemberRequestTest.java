@@ -38,7 +38,10 @@ class MemberRequestTest {
         Map.of("#node", "a", "web", "systemd:web"));
     assertSentAs(new MemberRequest.HasReach("a"), "member-has-reach", Map.of("#node", "a"));
     assertSentAs(new MemberRequest.ListCheckStates(), "member-check-states", Map.of());
-assertSentAs(new MemberRequest.ReadBlockTime("time"), "member-read-block-time", Map.of("attribute", "time"));
+    assertSentAs(
+        new MemberRequest.ReadBlockTime("time"),
+        "member-read-block-time",
+        Map.of("attribute", "time"));
     assertSentAs(
         new MemberRequest.TryCheck("web", Map.of("key", "1")),
         "member-try-check",

@@ -1,7 +1,6 @@
 package dev.drover.cli.starter;
 
 import dev.drover.model.config.KeyFormat;
-
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -29,7 +28,7 @@ abstract class ValidatorStarterCommand extends StarterCommand {
       description = "An address that moves with the validator, if it needs one.")
   private @Nullable String address;
 
-@Mixin private ValidatorKeyOptions keyOptions = new ValidatorKeyOptions();
+  @Mixin private ValidatorKeyOptions keyOptions = new ValidatorKeyOptions();
 
   /** Implements {@code drover config init icon}. */
   @Command(
@@ -45,7 +44,8 @@ abstract class ValidatorStarterCommand extends StarterCommand {
 
     @Override
     Starter createStarter() {
-      return createFor("icon", KeyFormat.ICON, OptionValues.localUrl("--rpc-port", port, "/api/v3"));
+      return createFor(
+          "icon", KeyFormat.ICON, OptionValues.localUrl("--rpc-port", port, "/api/v3"));
     }
   }
 
@@ -63,7 +63,8 @@ abstract class ValidatorStarterCommand extends StarterCommand {
 
     @Override
     Starter createStarter() {
-      return createFor("cometbft", KeyFormat.COMETBFT, OptionValues.localUrl("--rpc-port", port, "/status"));
+      return createFor(
+          "cometbft", KeyFormat.COMETBFT, OptionValues.localUrl("--rpc-port", port, "/status"));
     }
   }
 
@@ -79,7 +80,7 @@ abstract class ValidatorStarterCommand extends StarterCommand {
             .put("chain", chain)
             .put("block-url", blockUrl);
     keyOptions.addTo(values, keyFormat);
-if (address != null) {
+    if (address != null) {
       FloatingAddress.parse(address).addTo(values);
     }
     return new Starter(
@@ -87,8 +88,6 @@ if (address != null) {
         "validator",
         address == null ? "validator" : "signer",
         values,
-        List.of(
-            keyOptions.describePreparation(),
-            ServiceUnit.describeDisabling(units)));
+        List.of(keyOptions.describePreparation(), ServiceUnit.describeDisabling(units)));
   }
 }

@@ -1,8 +1,5 @@
 package dev.drover.controller.gate;
 
-import java.util.stream.Collectors;
-import dev.drover.model.status.SignerConflict;
-
 import dev.drover.model.Role;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.SignerConfig;
@@ -12,6 +9,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.SignerConflict;
 import dev.drover.model.status.SignerRecord;
 import dev.drover.model.status.SignerRecord.Presence;
 import dev.drover.state.StatusDraft;
@@ -21,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,12 @@ public final class SignerRecords {
     ClusterState claimed = withClaims(state);
     Map<String, SignerRecord> records = new TreeMap<>(state.status().memory().signerRecords());
     for (SignerConfig signer : SignerConfig.in(state.configuration())) {
-      records.compute(signer.resource(), (name, record) -> record == null ? turnOn(signer, claimed, now) : upgrade(record, signer, claimed, now));
+      records.compute(
+          signer.resource(),
+          (name, record) ->
+              record == null
+                  ? turnOn(signer, claimed, now)
+                  : upgrade(record, signer, claimed, now));
     }
     return state.withMemory(state.status().memory().withSigners(records));
   }
@@ -89,9 +93,11 @@ public final class SignerRecords {
   }
 
   /**
-   * Completes a record of release 0.6.0, which says nothing about reboots. Each node counts as rebooted, unless the signer runs there.
+   * Completes a record of release 0.6.0, which says nothing about reboots. Each node counts as
+   * rebooted, unless the signer runs there.
    */
-  private static SignerRecord upgrade(SignerRecord before, SignerConfig signer, ClusterState state, Instant now) {
+  private static SignerRecord upgrade(
+      SignerRecord before, SignerConfig signer, ClusterState state, Instant now) {
     if (before.reboots() != null) {
       return before;
     }
@@ -111,7 +117,9 @@ public final class SignerRecords {
     Map<String, SignerRecord> records = new TreeMap<>(state.status().memory().signerRecords());
     for (SignerConfig signer : SignerConfig.in(state.configuration())) {
       long time = new BlockReports(signer, state, now).timeOfEnd();
-      records.computeIfPresent(signer.resource(), (name, record) -> upgrade(record, signer, state, now).withReboot(node, time));
+      records.computeIfPresent(
+          signer.resource(),
+          (name, record) -> upgrade(record, signer, state, now).withReboot(node, time));
     }
     status.updateMemory(memory -> memory.withSigners(records));
   }
@@ -122,12 +130,13 @@ public final class SignerRecords {
     BlockReports reports = new BlockReports(signer, state, now);
     Set<String> names = new TreeSet<>(before.presences().keySet());
     state.status().nodes().forEach(node -> names.add(node.name()));
-Set<String> copies = findCopiesOfKey(signer, state);
-names.addAll(copies);
+    Set<String> copies = findCopiesOfKey(signer, state);
+    names.addAll(copies);
     SignerRecord record = upgrade(before, signer, state, now);
     for (String name : names) {
       Presence earlier = before.presences().get(name);
-      Presence present = copies.contains(name) ? Presence.CLAIMED : findPresence(signer, name, earlier, state);
+      Presence present =
+          copies.contains(name) ? Presence.CLAIMED : findPresence(signer, name, earlier, state);
       if (present != earlier) {
         record =
             present == null
@@ -153,7 +162,9 @@ names.addAll(copies);
   }
 
   /**
-   * Names the other clients that have the signer's key. Each has its own record of signatures, so it counts like a further node that is removed at its end. That end then holds on its own node too.
+   * Names the other clients that have the signer's key. Each has its own record of signatures, so
+   * it counts like a further node that is removed at its end. That end then holds on its own node
+   * too.
    */
   private static Set<String> findCopiesOfKey(SignerConfig signer, ClusterState state) {
     return SignerConflict.allIn(state.status().memory()).stream()
@@ -162,12 +173,14 @@ names.addAll(copies);
         .collect(Collectors.toSet());
   }
 
-  private static boolean isCopyOfKey(SignerConflict conflict, SignerConfig signer, ClusterState state) {
+  private static boolean isCopyOfKey(
+      SignerConflict conflict, SignerConfig signer, ClusterState state) {
     List<String> names = conflict.namesIn(state.configuration());
     return switch (conflict.kind()) {
       case EXIT -> false;
       case STRAY_KEY -> names.contains(signer.resource());
-      case FOLLOWER_KEY -> conflict.mayFollowerRun(state) && names.stream().anyMatch(signer::startsAsFollower);
+      case FOLLOWER_KEY ->
+          conflict.mayFollowerRun(state) && names.stream().anyMatch(signer::startsAsFollower);
     };
   }
 

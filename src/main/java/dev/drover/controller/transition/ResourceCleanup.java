@@ -74,8 +74,8 @@ public final class ResourceCleanup {
                     .map(InstanceName::primitiveOf)
                     .anyMatch(conflict.namesIn(state.configuration())::contains)
                 && (onlyNode == null || onlyNode.equals(conflict.node()))
-// The handover needs the true end of a follower that signs.
-&& !conflict.mayFollowerRun(state);
+                // The handover needs the true end of a follower that signs.
+                && !conflict.mayFollowerRun(state);
     return status -> {
       nodes.forEach(node -> forget(status.node(node), historyNames, migrating, kept));
       status.updateMemory(memory -> SignerConflict.removeFrom(memory, isResolved));

@@ -36,7 +36,7 @@ public final class ClusterProblemFinder {
             new SafetyGateProblems(observation).find(),
             new ForeignStartProblems(observation).find(),
             new KeyProblems(observation).find(),
-new HandoverProblems(observation).find(),
+            new HandoverProblems(observation).find(),
             concluded.ofResources(),
             new HoldProblems(observation).find(),
             new ProtectionProblems(observation).find(),

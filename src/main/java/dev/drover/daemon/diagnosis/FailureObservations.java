@@ -49,12 +49,12 @@ final class FailureObservations {
     ClusterState state = observation.state();
     for (SignerConflict conflict : SignerConflict.underPresentNames(state)) {
       if (conflict.kind() == SignerConflict.Kind.EXIT) {
-facts.add(
-          new ObservedOtherSigner(
-              conflict.resource(),
-              conflict.node(),
-              AssessmentReport.date(Instant.ofEpochMilli(conflict.time()))));
-}
+        facts.add(
+            new ObservedOtherSigner(
+                conflict.resource(),
+                conflict.node(),
+                AssessmentReport.date(Instant.ofEpochMilli(conflict.time()))));
+      }
     }
     decision.executionPolicy().timedWaits().conditions().stream()
         .filter(DoubleRuns::isDoubleRun)

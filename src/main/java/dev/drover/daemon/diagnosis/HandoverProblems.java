@@ -1,13 +1,12 @@
 package dev.drover.daemon.diagnosis;
 
-import dev.drover.model.config.KeyEndpoint;
-import dev.drover.model.config.ValidatorKey;
-
 import dev.drover.controller.gate.BlockReports;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.KeyEndpoint;
 import dev.drover.model.config.OtherSignerCodes;
 import dev.drover.model.config.SignerConfig;
+import dev.drover.model.config.ValidatorKey;
 import dev.drover.model.fact.AwaitsHandover;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.HandoverWait;
@@ -23,7 +22,8 @@ import java.util.stream.Stream;
 
 /** Finds the signers that wait for a block, and what keeps a handover from working. */
 public final class HandoverProblems extends ProblemSearch {
-  private static final String PURPOSE_OF_WAIT = "The wait keeps it from signing a height twice. Ending it with `skip-wait` can cost the stake, even if all nodes show the same height";
+  private static final String PURPOSE_OF_WAIT =
+      "The wait keeps it from signing a height twice. Ending it with `skip-wait` can cost the stake, even if all nodes show the same height";
 
   HandoverProblems(ClusterObservation observation) {
     super(observation);
@@ -44,9 +44,10 @@ public final class HandoverProblems extends ProblemSearch {
     if (signers.isEmpty()) {
       return List.of();
     }
-    Capability needed = KeyEndpoint.in(configuration).isEmpty() ? Capability.HANDOVER : Capability.VALIDATOR_KEY;
-String lack = needed == Capability.HANDOVER ? "the handover" : ValidatorKey.ADDRESS;
-String text = "%s runs a release without %s: while it leads, %s can sign twice";
+    Capability needed =
+        KeyEndpoint.in(configuration).isEmpty() ? Capability.HANDOVER : Capability.VALIDATOR_KEY;
+    String lack = needed == Capability.HANDOVER ? "the handover" : ValidatorKey.ADDRESS;
+    String text = "%s runs a release without %s: while it leads, %s can sign twice";
     return members.stream()
         .filter(member -> versions.hasReportedOlder(member, needed))
         .map(
@@ -99,11 +100,14 @@ String text = "%s runs a release without %s: while it leads, %s can sign twice";
         wait.blockTime() == null
             ? "Check the follower on " + wait.node()
             : "The chain has halted, or " + wait.node() + " lags";
-    String idleChain = wait.blockTime() == null ? "" : ". If the chain is only idle, send a transaction";
+    String idleChain =
+        wait.blockTime() == null ? "" : ". If the chain is only idle, send a transaction";
     error(
         ProblemId.HANDOVER_STALLED,
         name,
-        "%s. %s%s%s. %s".formatted(wait.describe(), cause, describeLastSigner(wait), idleChain, PURPOSE_OF_WAIT),
+        "%s. %s%s%s. %s"
+            .formatted(
+                wait.describe(), cause, describeLastSigner(wait), idleChain, PURPOSE_OF_WAIT),
         RemedyKind.ASK_WHY.of(name));
   }
 
@@ -111,7 +115,10 @@ String text = "%s runs a release without %s: while it leads, %s can sign twice";
     if (wait.lastSigner() != null) {
       return ". On %s, which signed last, it would not have to wait".formatted(wait.lastSigner());
     }
-    return wait.rebootedSigner() == null ? "" : ". %s signed last, but may have lost its newest blocks in a reboot".formatted(wait.rebootedSigner());
+    return wait.rebootedSigner() == null
+        ? ""
+        : ". %s signed last, but may have lost its newest blocks in a reboot"
+            .formatted(wait.rebootedSigner());
   }
 
   private void addFutureBlocks(SignerConfig signer) {

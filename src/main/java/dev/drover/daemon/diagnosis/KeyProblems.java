@@ -1,17 +1,17 @@
 package dev.drover.daemon.diagnosis;
 
 import dev.drover.format.report.AssessmentReport;
-import dev.drover.model.fact.ClusterProblem;
-import dev.drover.model.status.ClusterState;
-import java.time.Instant;
 import dev.drover.model.config.KeyEndpoint;
-import java.util.List;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.RemedyKind;
+import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NameList;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
-import dev.drover.model.problem.ProblemId;
-import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.SignerConflict;
+import java.time.Instant;
+import java.util.List;
 
 /** Finds clients that have the validator's key and must not, and signers that lack it. */
 final class KeyProblems extends ProblemSearch {
@@ -25,7 +25,9 @@ final class KeyProblems extends ProblemSearch {
         .filter(conflict -> state.configuration().findResource(conflict.resource()).isPresent())
         .forEach(this::addConflict);
     for (KeyEndpoint endpoint : KeyEndpoint.in(state.configuration())) {
-      state.status().nodes().stream().filter(NodeState::belongsToCluster).forEach(node -> addAnswers(endpoint, node));
+      state.status().nodes().stream()
+          .filter(NodeState::belongsToCluster)
+          .forEach(node -> addAnswers(endpoint, node));
     }
     return problems;
   }
@@ -34,13 +36,22 @@ final class KeyProblems extends ProblemSearch {
     String name = conflict.resource();
     String time = AssessmentReport.date(Instant.ofEpochMilli(conflict.time()));
     if (conflict.kind() == SignerConflict.Kind.STRAY_KEY) {
-      error(ProblemId.OTHER_SIGNER, name,
-          "The key of %1$s answered at %2$s on %3$s, which may not sign, so another signer was detected. %1$s signs nowhere until you clean it up".formatted(name, time, conflict.node()),
+      error(
+          ProblemId.OTHER_SIGNER,
+          name,
+          "The key of %1$s answered at %2$s on %3$s, which may not sign, so another signer was detected. %1$s signs nowhere until you clean it up"
+              .formatted(name, time, conflict.node()),
           RemedyKind.STOP_OTHER_SIGNER.of(name));
     } else if (conflict.kind() == SignerConflict.Kind.FOLLOWER_KEY) {
-      String outlook = conflict.mayFollowerRun(observation.state()) ? "It has not stopped yet" : "It stays stopped until you clean it up";
-      error(ProblemId.FOLLOWER_HAS_KEY, name,
-          "%s on %s answered with the validator's key at %s, so the validator may have signed twice. %s".formatted(name, conflict.node(), time, outlook),
+      String outlook =
+          conflict.mayFollowerRun(observation.state())
+              ? "It has not stopped yet"
+              : "It stays stopped until you clean it up";
+      error(
+          ProblemId.FOLLOWER_HAS_KEY,
+          name,
+          "%s on %s answered with the validator's key at %s, so the validator may have signed twice. %s"
+              .formatted(name, conflict.node(), time, outlook),
           RemedyKind.REPLACE_FOLLOWER_KEY.of(name));
     }
   }
@@ -48,13 +59,19 @@ final class KeyProblems extends ProblemSearch {
   private void addAnswers(KeyEndpoint endpoint, NodeState node) {
     String signer = endpoint.signer().resource();
     if (node.get(NodeFlag.WRONG_KEYS, NameList.NONE).contains(endpoint.name())) {
-      error(ProblemId.SIGNER_LACKS_KEY, signer,
-          "%s on %s has loaded another key than that of %s, so it does not sign for the validator".formatted(signer, node.name(), endpoint.signer().key().address()),
+      error(
+          ProblemId.SIGNER_LACKS_KEY,
+          signer,
+          "%s on %s has loaded another key than that of %s, so it does not sign for the validator"
+              .formatted(signer, node.name(), endpoint.signer().key().address()),
           RemedyKind.CORRECT_SIGNER_KEY.of(signer));
     }
     if (node.get(NodeFlag.UNMANAGED_KEYS, NameList.NONE).contains(endpoint.name())) {
-      error(ProblemId.OTHER_SIGNER, signer,
-          "The key of %s answers on %s, where the cluster does not let it sign. Nothing is stopped, because the client there is unmanaged or in maintenance".formatted(signer, node.name()),
+      error(
+          ProblemId.OTHER_SIGNER,
+          signer,
+          "The key of %s answers on %s, where the cluster does not let it sign. Nothing is stopped, because the client there is unmanaged or in maintenance"
+              .formatted(signer, node.name()),
           RemedyKind.KEEP_ONE_SIGNER.of());
     }
   }

@@ -110,8 +110,8 @@ public final class AgentQuestionHandler {
     } else if (question instanceof ListCheckStates) {
       respond.accept(checks.listStates());
     } else if (question instanceof ReadBlockTime wanted) {
-respond.accept(checks.readBlockTime(wanted.attribute()));
-} else if (question instanceof TryCheck trial) {
+      respond.accept(checks.readBlockTime(wanted.attribute()));
+    } else if (question instanceof TryCheck trial) {
       checks.tryCheck(trial, respond);
     } else if (question instanceof GuardUnits units) {
       guardUnits(units, respond);

@@ -1,8 +1,5 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.executor.check.KeyFileCheck;
-import dev.drover.model.config.ValidatorKey;
-
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
@@ -10,6 +7,7 @@ import dev.drover.executor.MonitorChecks;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.check.CheckHost;
 import dev.drover.executor.check.CheckReading;
+import dev.drover.executor.check.KeyFileCheck;
 import dev.drover.executor.check.OtherNodes;
 import dev.drover.executor.check.ResourceChecks;
 import dev.drover.executor.check.RoleOperation;
@@ -19,6 +17,7 @@ import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
 import dev.drover.model.RoleCommand;
 import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.ValidatorKey;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.task.Task;
 import java.time.Duration;
@@ -76,12 +75,22 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
           AgentResult.completed(code, "", Duration.ZERO), whenEnded);
     }
     Optional<ValidatorKey> key = ValidatorKey.ofStart(call.metaAttributes());
-    return call.task() == Task.START && key.isPresent() ? startFollower(call, new KeyFileCheck(key.get()), whenEnded) : run(call, whenEnded);
+    return call.task() == Task.START && key.isPresent()
+        ? startFollower(call, new KeyFileCheck(key.get()), whenEnded)
+        : run(call, whenEnded);
   }
 
-  private RunningCall startFollower(AgentCall start, KeyFileCheck keyFile, Consumer<AgentResult> whenEnded) {
+  private RunningCall startFollower(
+      AgentCall start, KeyFileCheck keyFile, Consumer<AgentResult> whenEnded) {
     CallSequence calls = new CallSequence(this::run);
-    calls.start(keyFile.callBefore(start), result -> keyFile.findRefusal(result).ifPresentOrElse(whenEnded, () -> calls.start(start.followUp(Task.START, result.duration()), whenEnded)));
+    calls.start(
+        keyFile.callBefore(start),
+        result ->
+            keyFile
+                .findRefusal(result)
+                .ifPresentOrElse(
+                    whenEnded,
+                    () -> calls.start(start.followUp(Task.START, result.duration()), whenEnded)));
     return calls;
   }
 

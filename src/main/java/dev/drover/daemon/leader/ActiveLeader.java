@@ -1,7 +1,5 @@
 package dev.drover.daemon.leader;
 
-import dev.drover.model.plan.HandoverWait;
-
 import static java.util.function.Predicate.not;
 
 import dev.drover.controller.ActionDispatcher;
@@ -25,6 +23,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.FencingDeviceAccess;
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
@@ -523,7 +522,10 @@ public final class ActiveLeader
 
   /** Returns the signers that wait in the latest decision. */
   public List<HandoverWait> handoverWaits() {
-    return clusterController.executionPolicy().map(policy -> policy.timedWaits().handovers()).orElse(List.of());
+    return clusterController
+        .executionPolicy()
+        .map(policy -> policy.timedWaits().handovers())
+        .orElse(List.of());
   }
 
   /** Returns the token of the latest decision. */

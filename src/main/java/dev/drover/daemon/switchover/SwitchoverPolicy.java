@@ -82,7 +82,10 @@ public final class SwitchoverPolicy {
             running.findIntervention().or(running::findStoppedPart).orElse("")));
     TargetHealth health = running.health();
     boolean isUp = health.isUp();
-    List<SignerConflict> conflicts = SignerConflict.underPresentNames(running.state()).stream().filter(conflict -> !conflict.concernsOneInstance(running.state().configuration())).toList();
+    List<SignerConflict> conflicts =
+        SignerConflict.underPresentNames(running.state()).stream()
+            .filter(conflict -> !conflict.concernsOneInstance(running.state().configuration()))
+            .toList();
     for (String part : record.parts()) {
       facts.add(
           new ObservedSwitchedPart(

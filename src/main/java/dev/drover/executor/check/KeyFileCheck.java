@@ -2,14 +2,15 @@ package dev.drover.executor.check;
 
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
-import java.util.Map;
-import dev.drover.model.status.OperationResult;
-import java.util.Optional;
-import dev.drover.model.task.Task;
 import dev.drover.model.config.ValidatorKey;
+import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
+import java.util.Map;
+import java.util.Optional;
 
 /**
- * Checks the key file of a follower before its start. A child process searches the file, so its content never reaches the daemon, and a file system that hangs ends in a timeout.
+ * Checks the key file of a follower before its start. A child process searches the file, so its
+ * content never reaches the daemon, and a file system that hangs ends in a timeout.
  */
 public final class KeyFileCheck {
   private static final int MISSING = 10;
@@ -33,8 +34,10 @@ public final class KeyFileCheck {
   /** Returns the call that precedes a start. */
   public AgentCall callBefore(AgentCall start) {
     String digits = key.address().replaceFirst("^hx", "");
-    String script = SCRIPT.formatted(quote(key.followerFile()), MISSING, quote(digits), HAS_ADDRESS);
-    return RequestAgent.call(start.resource() + "/key-file", Task.STATUS, start.timeout(), Map.of("command", script));
+    String script =
+        SCRIPT.formatted(quote(key.followerFile()), MISSING, quote(digits), HAS_ADDRESS);
+    return RequestAgent.call(
+        start.resource() + "/key-file", Task.STATUS, start.timeout(), Map.of("command", script));
   }
 
   /** Returns the result of a start that must not follow this result of the call. */
@@ -52,7 +55,11 @@ public final class KeyFileCheck {
           case HAS_ADDRESS -> "names the validator's address";
           default -> "cannot be read";
         };
-    return Optional.of(AgentResult.error("the key file %s %s; the follower needs a key of its own there".formatted(key.followerFile(), problem), result.duration()));
+    return Optional.of(
+        AgentResult.error(
+            "the key file %s %s; the follower needs a key of its own there"
+                .formatted(key.followerFile(), problem),
+            result.duration()));
   }
 
   private static String quote(String text) {

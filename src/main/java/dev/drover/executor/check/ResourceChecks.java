@@ -131,7 +131,7 @@ public final class ResourceChecks {
   public void cancel() {
     isCancelled = true;
     checks.forEach(each -> each.running.cancel());
-checks.forEach(each -> each.extraRead.cancel());
+    checks.forEach(each -> each.extraRead.cancel());
   }
 
   private void publish(String attribute, String value, Duration minInterval) {
@@ -192,7 +192,7 @@ checks.forEach(each -> each.extraRead.cancel());
     void run() {
       if (!isCancelled) {
         regularRead = ++readCount;
-running = host.read(resource, check, this::evaluate);
+        running = host.read(resource, check, this::evaluate);
       }
     }
 
@@ -201,7 +201,8 @@ running = host.read(resource, check, this::evaluate);
         isExtraReadRunning = true;
         long number = ++readCount;
         // Under a name of its own, it does not delay a regular run.
-        extraRead = host.read(resource + "/handover", check, reading -> extraReadEnded(number, reading));
+        extraRead =
+            host.read(resource + "/handover", check, reading -> extraReadEnded(number, reading));
       }
     }
 
@@ -243,7 +244,7 @@ running = host.read(resource, check, this::evaluate);
       }
       String problem = "the value has stopped at " + value.toPlainString();
       String attribute = check.attribute();
-if (attribute == null) {
+      if (attribute == null) {
         finishRun(problem, false);
       } else {
         host.readOtherNodes(

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /** Writes and reads the records of signers in a {@link MemoryElement}. */
 final class SignerElement {
   private static final String NAME = "signer";
-private static final String KEEPS_REBOOTS = "keeps-reboots";
+  private static final String KEEPS_REBOOTS = "keeps-reboots";
 
   private SignerElement() {}
 
@@ -33,7 +33,8 @@ private static final String KEEPS_REBOOTS = "keeps-reboots";
     Map<String, Long> reboots = record.reboots();
     if (reboots != null) {
       signer.with(KEEPS_REBOOTS, "true");
-      reboots.forEach((node, time) -> signer.add("rebooted").with("host", node).with("at-ms", time));
+      reboots.forEach(
+          (node, time) -> signer.add("rebooted").with("host", node).with("at-ms", time));
     }
   }
 
@@ -55,7 +56,8 @@ private static final String KEEPS_REBOOTS = "keeps-reboots";
               presences,
               readTimes(document, signer, "ended"),
               readTimes(document, signer, "block"),
-              signer.get("skipped-on"), signer.get(KEEPS_REBOOTS) == null ? null : readTimes(document, signer, "rebooted")));
+              signer.get("skipped-on"),
+              signer.get(KEEPS_REBOOTS) == null ? null : readTimes(document, signer, "rebooted")));
     }
     return records;
   }

@@ -13,14 +13,17 @@ import java.util.stream.Stream;
  * @param clients the primitives whose checks read their block time at this port; at least one
  * @param request reads the address of the loaded key
  */
-public record KeyEndpoint(SignerConfig signer, List<String> clients, KeyFormat format, CheckConfig request) {
+public record KeyEndpoint(
+    SignerConfig signer, List<String> clients, KeyFormat format, CheckConfig request) {
   private static final Pattern PORT = Pattern.compile("\\w+://[^/?#]*:(\\d+)(?:[/?#].*)?");
 
   /** Returns the endpoints of all signers that have a valid address. */
   public static List<KeyEndpoint> in(Configuration configuration) {
     return SignerConfig.in(configuration).stream()
-        .filter(signer -> signer.key().isConfigured() && KeyMistake.find(signer, configuration).isEmpty())
-.flatMap(signer -> of(signer, configuration).stream())
+        .filter(
+            signer ->
+                signer.key().isConfigured() && KeyMistake.find(signer, configuration).isEmpty())
+        .flatMap(signer -> of(signer, configuration).stream())
         .toList();
   }
 

@@ -8,7 +8,10 @@ import java.util.TreeMap;
 /** The way in which the clients of a blockchain report the key that they have loaded. */
 public enum KeyFormat {
   ICON("hx\\p{XDigit}{40}", "`hx` and 40 hexadecimal digits", "/setting/address"),
-  COMETBFT("\\p{XDigit}{40}", "the 40 hexadecimal digits of `address` in priv_validator_key.json", "/result/validator_info/address");
+  COMETBFT(
+      "\\p{XDigit}{40}",
+      "the 40 hexadecimal digits of `address` in priv_validator_key.json",
+      "/result/validator_info/address");
 
   private final String pattern;
   private final String description;
@@ -20,9 +23,14 @@ public enum KeyFormat {
     this.pointer = pointer;
   }
 
-  /** Returns the format of the client that a check asks; empty if it cannot be asked for its key. */
+  /**
+   * Returns the format of the client that a check asks; empty if it cannot be asked for its key.
+   */
   static Optional<KeyFormat> of(CheckConfig check) {
-    return check.blockTimeFormat().filter(format -> check.settings().containsKey("http")).flatMap(KeyFormat::of);
+    return check
+        .blockTimeFormat()
+        .filter(format -> check.settings().containsKey("http"))
+        .flatMap(KeyFormat::of);
   }
 
   /** Returns the format of a chain; empty if its followers have no key. */
@@ -50,12 +58,17 @@ public enum KeyFormat {
     settings.put("value", pointer);
     if (this == ICON) {
       settings.remove("post");
-      settings.computeIfPresent("http", (key, url) -> url.replaceFirst("^(\\w+://[^/?#]+(?:/.*(?=/api/v3))?).*", "$1/admin/system"));
+      settings.computeIfPresent(
+          "http",
+          (key, url) ->
+              url.replaceFirst("^(\\w+://[^/?#]+(?:/.*(?=/api/v3))?).*", "$1/admin/system"));
     }
     return new CheckConfig("loaded-key", settings);
   }
 
   private static boolean isAboutRequest(String key) {
-    return List.of("http", "interval", "timeout").contains(key) || CheckConfig.HTTP_KEYS.contains(key) || key.startsWith(CheckConfig.HEADER_PREFIX);
+    return List.of("http", "interval", "timeout").contains(key)
+        || CheckConfig.HTTP_KEYS.contains(key)
+        || key.startsWith(CheckConfig.HEADER_PREFIX);
   }
 }

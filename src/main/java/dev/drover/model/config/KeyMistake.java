@@ -16,14 +16,18 @@ public record KeyMistake(String option, String expected) {
       return Optional.empty();
     }
     if (key.address().isEmpty()) {
-      return Optional.of(new KeyMistake(ValidatorKey.FOLLOWER_FILE, "`" + ValidatorKey.ADDRESS + "` beside it"));
+      return Optional.of(
+          new KeyMistake(ValidatorKey.FOLLOWER_FILE, "`" + ValidatorKey.ADDRESS + "` beside it"));
     }
     if (!key.followerFile().matches("(/\\P{Cc}+)?")) {
       return Optional.of(new KeyMistake(ValidatorKey.FOLLOWER_FILE, "an absolute path"));
     }
     List<CheckConfig> checks = signer.checksIn(configuration);
     if (checks.isEmpty() || checks.stream().map(KeyFormat::of).anyMatch(Optional::isEmpty)) {
-      return Optional.of(new KeyMistake(ValidatorKey.ADDRESS, "`block-time` checks that all use `http`, for `icon` or `cometbft`"));
+      return Optional.of(
+          new KeyMistake(
+              ValidatorKey.ADDRESS,
+              "`block-time` checks that all use `http`, for `icon` or `cometbft`"));
     }
     return checks.stream()
         .flatMap(check -> KeyFormat.of(check).stream())

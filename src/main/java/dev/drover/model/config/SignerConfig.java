@@ -24,7 +24,12 @@ import java.util.stream.Stream;
  * @param key what the options say about the validator's key
  */
 public record SignerConfig(
-    String resource, Role role, long marginMs, String attribute, List<String> followers, ValidatorKey key) {
+    String resource,
+    Role role,
+    long marginMs,
+    String attribute,
+    List<String> followers,
+    ValidatorKey key) {
 
   /** The resource option that turns the handover on. */
   public static final String MARGIN = "x-drover-handover-margin";
@@ -74,7 +79,13 @@ public record SignerConfig(
             .map(ResourceConfig::id)
             .toList();
     return Stream.of(
-        new SignerConfig(resource.id(), role, parseMargin(margin), attribute, followers, ValidatorKey.in(options)));
+        new SignerConfig(
+            resource.id(),
+            role,
+            parseMargin(margin),
+            attribute,
+            followers,
+            ValidatorKey.in(options)));
   }
 
   /** Returns the role in which a primitive would sign, with or without a handover. */

@@ -18,7 +18,8 @@ public record ValidatorKey(String address, String followerFile) {
   private static final String VARIABLE_PREFIX = "signer-";
 
   static ValidatorKey in(Map<String, String> options) {
-    return new ValidatorKey(options.getOrDefault(ADDRESS, ""), options.getOrDefault(FOLLOWER_FILE, ""));
+    return new ValidatorKey(
+        options.getOrDefault(ADDRESS, ""), options.getOrDefault(FOLLOWER_FILE, ""));
   }
 
   /** Returns the key with which a start must compare the follower's key file, if there is one. */
@@ -31,7 +32,9 @@ public record ValidatorKey(String address, String followerFile) {
   public Map<String, String> toStartVariables() {
     return address.isEmpty() || followerFile.isEmpty()
         ? Map.of()
-        : new TreeMap<>(Map.of(VARIABLE_PREFIX + ADDRESS, address, VARIABLE_PREFIX + FOLLOWER_FILE, followerFile));
+        : new TreeMap<>(
+            Map.of(
+                VARIABLE_PREFIX + ADDRESS, address, VARIABLE_PREFIX + FOLLOWER_FILE, followerFile));
   }
 
   /** Whether either option is set. */

@@ -8,9 +8,11 @@ import dev.drover.model.contract.Stage;
  *
  * @param resource the signer's base name
  * @param node the node's id
- * @param signedLast whether the node has taken the signer over, has not rebooted, and no other has had a claim since
+ * @param signedLast whether the node has taken the signer over, has not rebooted, and no other has
+ *     had a claim since
  * @param claimedElsewhere whether the signer has not ended on another node
- * @param awaitedTimeMs its latest end on another node plus the margin, in milliseconds since 1970; if the node has rebooted after it signed, its own end and the reboot count too
+ * @param awaitedTimeMs its latest end on another node plus the margin, in milliseconds since 1970;
+ *     if the node has rebooted after it signed, its own end and the reboot count too
  * @param blockTimeMs the time of the node's newest block, likewise; 0 without a report that counts
  * @param skipped whether an operator has ended the wait on this node
  */

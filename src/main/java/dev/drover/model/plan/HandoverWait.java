@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param resource the name of the primitive, without instance number
  * @param node the name of the node on which it is to sign
  * @param role the role in which it signs
- * @param endedAt when it ended on the other nodes, or this node rebooted; null while it may still sign on another one
+ * @param endedAt when it ended on the other nodes, or this node rebooted; null while it may still
+ *     sign on another one
  * @param blockTime the time of the node's newest block; null without a report that counts
  * @param lastSigner the name of the node on which it would not have to wait; null if there is none
  * @param rebootedSigner the name of the node that had the signer last, if it counts as rebooted
@@ -24,7 +25,8 @@ public record HandoverWait(
     Duration margin,
     @Nullable Instant endedAt,
     @Nullable Instant blockTime,
-    @Nullable String lastSigner, @Nullable String rebootedSigner) {
+    @Nullable String lastSigner,
+    @Nullable String rebootedSigner) {
 
   /** How long after the margin a wait is overdue. */
   public static final Duration LIMIT = Duration.ofSeconds(HandoverState.OVERDUE_SECONDS);

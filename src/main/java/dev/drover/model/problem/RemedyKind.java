@@ -35,8 +35,11 @@ public enum RemedyKind {
       "drover resource cleanup %1$s"),
   STOP_OTHER_SIGNER("find and stop the other signer first", "drover resource cleanup %1$s"),
   KEEP_ONE_SIGNER("make sure that only one client runs with the validator's key", ""),
-  REPLACE_FOLLOWER_KEY("give %1$s a key of its own on every node first", "drover resource cleanup %1$s"),
-  CORRECT_SIGNER_KEY("correct x-drover-validator-address, or the client's key file before a restart", "drover resource restart %1$s"),
+  REPLACE_FOLLOWER_KEY(
+      "give %1$s a key of its own on every node first", "drover resource cleanup %1$s"),
+  CORRECT_SIGNER_KEY(
+      "correct x-drover-validator-address, or the client's key file before a restart",
+      "drover resource restart %1$s"),
   FIND_FOREIGN_START(
       "find out what started it and prevent that, and then clean it up",
       "drover resource cleanup %1$s"),
@@ -136,7 +139,9 @@ public enum RemedyKind {
   AWAIT_BLOCK(
       "check that the chain advances, and that %2$s follows it; an idle chain needs a transaction; without a new block, %1$s can safely resume only on the node that signed last, unless that has rebooted",
       ""),
-  AWAIT_CHAIN("leave the signer on its node until the chain resumes; if the chain is only idle, send a transaction", "drover status --full"),
+  AWAIT_CHAIN(
+      "leave the signer on its node until the chain resumes; if the chain is only idle, send a transaction",
+      "drover status --full"),
   REPAIR_FOLLOWER(
       "let %1$s catch up, or repair its follower or the check of its block time",
       "drover status --full"),

@@ -145,7 +145,9 @@ public record NodeFlag<T>(
   /** The flag with the reason why a node could not write or remove the guards of its units. */
   public static final NodeFlag<String> START_GUARD_FAILURE = text("start-guard-failure");
 
-  /** The flag with the endpoints at which a signer has last answered with another key than its own. */
+  /**
+   * The flag with the endpoints at which a signer has last answered with another key than its own.
+   */
   public static final NodeFlag<NameList> WRONG_KEYS = names("wrong-keys");
 
   /** The flag with the endpoints at which a key answers without its signer during a maintenance. */

@@ -1,14 +1,13 @@
 package dev.drover.model.status;
 
-import java.util.Optional;
-import dev.drover.model.config.ResourceConfig;
-import dev.drover.model.ResourceKind;
-import dev.drover.model.config.SignerConfig;
-
 import dev.drover.model.AgentId;
+import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.OtherSignerCodes;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SignerConfig;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +77,9 @@ public record SignerConflict(String resource, String node, long time, Kind kind)
         .flatMap(
             conflict ->
                 conflict.namesIn(state.configuration()).stream()
-                    .map(name -> new SignerConflict(name, conflict.node, conflict.time, conflict.kind)))
+                    .map(
+                        name ->
+                            new SignerConflict(name, conflict.node, conflict.time, conflict.kind)))
         .toList();
   }
 
@@ -90,11 +91,13 @@ public record SignerConflict(String resource, String node, long time, Kind kind)
   }
 
   private Stream<String> findPossibleNames(Configuration configuration) {
-    Stream<SignerConfig> signers = SignerConfig.in(configuration).stream().filter(signer -> signer.key().isConfigured());
+    Stream<SignerConfig> signers =
+        SignerConfig.in(configuration).stream().filter(signer -> signer.key().isConfigured());
     return switch (kind) {
       case EXIT -> OtherSignerCodes.findResources(configuration);
       case STRAY_KEY -> signers.map(SignerConfig::resource);
-      case FOLLOWER_KEY -> signers.flatMap(signer -> signer.followers().stream().filter(signer::startsAsFollower));
+      case FOLLOWER_KEY ->
+          signers.flatMap(signer -> signer.followers().stream().filter(signer::startsAsFollower));
     };
   }
 
@@ -102,7 +105,9 @@ public record SignerConflict(String resource, String node, long time, Kind kind)
   public boolean concernsOneInstance(Configuration configuration) {
     return kind == Kind.FOLLOWER_KEY
         && configuration.resources().stream()
-            .filter(outermost -> outermost.kind() == ResourceKind.CLONE || outermost.container() != null)
+            .filter(
+                outermost ->
+                    outermost.kind() == ResourceKind.CLONE || outermost.container() != null)
             .flatMap(ResourceConfig::selfAndDescendants)
             .anyMatch(member -> member.id().equals(resource));
   }
@@ -135,8 +140,10 @@ public record SignerConflict(String resource, String node, long time, Kind kind)
 
   private static SignerConflict of(TrackedCondition condition) {
     Kind kind = Kind.ofCondition(condition.name()).orElseThrow();
-return new SignerConflict(condition.name().substring(kind.prefix.length()),
+    return new SignerConflict(
+        condition.name().substring(kind.prefix.length()),
         condition.subject(),
-        condition.starts().get(0), kind);
+        condition.starts().get(0),
+        kind);
   }
 }

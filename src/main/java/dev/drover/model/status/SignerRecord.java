@@ -1,10 +1,9 @@
 package dev.drover.model.status;
 
-import java.util.Objects;
-
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param ends when it last ended on each node, since the owner has taken it over
  * @param blockTimes the time of the newest block that each node is known to hold
  * @param skippedOn the node for which an operator has ended the wait; null if there is none
- * @param reboots when each node has rebooted on which it may have signed since the owner has taken it over; null if a leader of release 0.6.0, which does not keep them, has written the record
+ * @param reboots when each node has rebooted on which it may have signed since the owner has taken
+ *     it over; null if a leader of release 0.6.0, which does not keep them, has written the record
  */
 public record SignerRecord(
     long unknownUntil,
@@ -26,7 +26,8 @@ public record SignerRecord(
     Map<String, Presence> presences,
     Map<String, Long> ends,
     Map<String, Long> blockTimes,
-    @Nullable String skippedOn, @Nullable Map<String, Long> reboots) {
+    @Nullable String skippedOn,
+    @Nullable Map<String, Long> reboots) {
 
   /**
    * Lists why a signer may sign on a node. When that reason is gone, the signer has ended there.
@@ -49,7 +50,7 @@ public record SignerRecord(
     presences = Collections.unmodifiableMap(new TreeMap<>(presences));
     ends = Collections.unmodifiableMap(new TreeMap<>(ends));
     blockTimes = Collections.unmodifiableMap(new TreeMap<>(blockTimes));
-reboots = reboots == null ? null : Collections.unmodifiableMap(new TreeMap<>(reboots));
+    reboots = reboots == null ? null : Collections.unmodifiableMap(new TreeMap<>(reboots));
   }
 
   /** Creates the record of a signer that may have signed anywhere until a time. */
@@ -78,7 +79,9 @@ reboots = reboots == null ? null : Collections.unmodifiableMap(new TreeMap<>(reb
   }
 
   /**
-   * Returns until when signatures may have been made that the client on a node does not recall; 0 if there are none. A reboot can cost a client its newest blocks, and it then signs their heights again. So the node's own end counts too after a reboot.
+   * Returns until when signatures may have been made that the client on a node does not recall; 0
+   * if there are none. A reboot can cost a client its newest blocks, and it then signs their
+   * heights again. So the node's own end counts too after a reboot.
    */
   public long unrecalledUntil(String node) {
     Long reboot = reboots == null ? null : reboots.get(node);
@@ -124,7 +127,10 @@ reboots = reboots == null ? null : Collections.unmodifiableMap(new TreeMap<>(reb
         unknownUntil,
         owner,
         with(presences, node, null),
-        with(ends, node, latest), blockTimes, null, reboots);
+        with(ends, node, latest),
+        blockTimes,
+        null,
+        reboots);
   }
 
   /** Returns the record after a node has rebooted, which matters only if it may have signed. */
@@ -152,7 +158,9 @@ reboots = reboots == null ? null : Collections.unmodifiableMap(new TreeMap<>(reb
         node.equals(owner) ? null : owner,
         presences,
         with(ends, node, null),
-        with(blockTimes, node, null), skippedOn, reboots == null ? null : with(reboots, node, null));
+        with(blockTimes, node, null),
+        skippedOn,
+        reboots == null ? null : with(reboots, node, null));
   }
 
   /** Returns a copy with another block time of a node; null removes it. */

@@ -1,6 +1,7 @@
 package dev.drover.scheduler.facts;
 
 import dev.drover.model.fact.BecameTrue;
+import dev.drover.model.fact.InstanceHasKey;
 import dev.drover.model.fact.LastFencing;
 import dev.drover.model.fact.LastLocation;
 import dev.drover.model.fact.LastNodeAttribute;
@@ -86,7 +87,10 @@ public final class MemoryFacts {
     }
     for (SignerConflict conflict : SignerConflict.underPresentNames(state)) {
       String node = id(nodes, conflict.node());
-facts.add(conflict.concernsOneInstance(state.configuration()) ? new InstanceHasKey(conflict.resource(), node) : new OtherSignerDetected(conflict.resource(), node));
+      facts.add(
+          conflict.concernsOneInstance(state.configuration())
+              ? new InstanceHasKey(conflict.resource(), node)
+              : new OtherSignerDetected(conflict.resource(), node));
     }
     for (TrackedCondition condition : memory.trackedConditions()) {
       int number = 0;

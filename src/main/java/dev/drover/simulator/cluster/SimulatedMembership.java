@@ -1,8 +1,7 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.controller.gate.SignerRecords;
-
 import dev.drover.controller.PreviousLeaderFencing;
+import dev.drover.controller.gate.SignerRecords;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
@@ -195,10 +194,14 @@ public final class SimulatedMembership {
     List<String> known = partition.members();
     partition.setMembers(newMembers);
     for (String node : newMembers) {
-      if (hasQuorum && bootedWithoutQuorum.remove(node) && !partition.state().status().memory().signerRecords().isEmpty()) {
+      if (hasQuorum
+          && bootedWithoutQuorum.remove(node)
+          && !partition.state().status().memory().signerRecords().isEmpty()) {
         // A partition without quorum may have had its first report, but has replicated nothing.
-        partition.controller().changeStatusWithoutPlanning(status -> SignerRecords.recordReboot(status, node, now()), now());
-      
+        partition
+            .controller()
+            .changeStatusWithoutPlanning(
+                status -> SignerRecords.recordReboot(status, node, now()), now());
       }
     }
     if (partition.state().status().quorate() != hasQuorum) {

@@ -53,7 +53,8 @@ public final class IneffectiveSettings {
     this.names = new SettingNameCheck(isIgnoredByRules, referenced);
     this.uses = new OptionUseCheck(configuration);
     this.values =
-        new OptionValueCheck(voters == null ? StatedWitnesses.votersOf(configuration) : voters, configuration);
+        new OptionValueCheck(
+            voters == null ? StatedWitnesses.votersOf(configuration) : voters, configuration);
   }
 
   /** Returns all findings. */

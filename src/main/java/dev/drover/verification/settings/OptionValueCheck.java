@@ -1,15 +1,14 @@
 package dev.drover.verification.settings;
 
-import dev.drover.model.config.KeyMistake;
-import dev.drover.model.config.ValidatorKey;
-
 import dev.drover.model.AgentId;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.GuardedUnits;
+import dev.drover.model.config.KeyMistake;
 import dev.drover.model.config.OtherSignerCodes;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.config.SignerConfig;
+import dev.drover.model.config.ValidatorKey;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.fact.Finding.Severity;
 import dev.drover.model.fact.ValueParser;
@@ -25,10 +24,10 @@ final class OptionValueCheck {
   private static final Duration MAX_NODE_TIMEOUT = Duration.ofMinutes(10);
 
   private final Voters voters;
-private final Configuration configuration;
+  private final Configuration configuration;
 
   OptionValueCheck(Voters voters, Configuration configuration) {
-this.configuration = configuration;
+    this.configuration = configuration;
     this.voters = voters;
   }
 
@@ -39,8 +38,9 @@ this.configuration = configuration;
       case Configuration.NODE_TIMEOUT -> checkNodeTimeout(setting);
       case "priority" -> checkPriority(setting);
       case "remote-allow-migrate" -> checkGuestMigration(setting);
-      case ValidatorKey.ADDRESS, ValidatorKey.FOLLOWER_FILE -> checkKey(setting).or(() -> checkUnconditional(setting));
-case OtherSignerCodes.OPTION -> checkExitCodes(setting);
+      case ValidatorKey.ADDRESS, ValidatorKey.FOLLOWER_FILE ->
+          checkKey(setting).or(() -> checkUnconditional(setting));
+      case OtherSignerCodes.OPTION -> checkExitCodes(setting);
       case GuardedUnits.OPTION, SignerConfig.MARGIN, SignerConfig.ATTRIBUTE, "remote-node" ->
           checkUnconditional(setting);
       default -> Optional.empty();
@@ -114,11 +114,17 @@ case OtherSignerCodes.OPTION -> checkExitCodes(setting);
 
   private Optional<Finding> checkKey(PlacedSetting setting) {
     return SignerConfig.in(configuration).stream()
-        .filter(signer -> setting.place().receivers().anyMatch(each -> each.id().equals(signer.resource())))
+        .filter(
+            signer ->
+                setting.place().receivers().anyMatch(each -> each.id().equals(signer.resource())))
         .flatMap(signer -> KeyMistake.find(signer, configuration).stream())
         .filter(mistake -> mistake.option().equals(setting.name()))
         .findFirst()
-        .map(mistake -> setting.lacksProtection("`%s` needs %s".formatted(mistake.option(), mistake.expected()), "correct that, or remove the option"));
+        .map(
+            mistake ->
+                setting.lacksProtection(
+                    "`%s` needs %s".formatted(mistake.option(), mistake.expected()),
+                    "correct that, or remove the option"));
   }
 
   private static Optional<Finding> checkExitCodes(PlacedSetting setting) {

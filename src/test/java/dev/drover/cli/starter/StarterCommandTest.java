@@ -1,14 +1,12 @@
 package dev.drover.cli.starter;
 
-import dev.drover.format.yaml.ClusterFiles;
-import dev.drover.model.config.KeyEndpoint;
-import java.util.List;
-import dev.drover.model.config.ValidatorKey;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.format.yaml.ClusterFiles;
+import dev.drover.model.config.KeyEndpoint;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.config.ValidatorKey;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,22 +106,34 @@ class StarterCommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"icon, hx, http://127.0.0.1:9000/admin/system", "cometbft, '', http://127.0.0.1:26657/status"})
-  void validatorTakesItsAddressAndTheKeyFileOfItsFollower(String chain, String prefix, String url) throws Exception {
+  @CsvSource({
+    "icon, hx, http://127.0.0.1:9000/admin/system",
+    "cometbft, '', http://127.0.0.1:26657/status"
+  })
+  void validatorTakesItsAddressAndTheKeyFileOfItsFollower(String chain, String prefix, String url)
+      throws Exception {
     String address = prefix + "0123456789".repeat(4);
 
-    String output = init(chain + PAIR + " --follower-key-file /etc/follower.json --validator-address " + address).expect(0);
+    String output =
+        init(chain
+                + PAIR
+                + " --follower-key-file /etc/follower.json --validator-address "
+                + address)
+            .expect(0);
 
     assertThat(output).doesNotContain("Without `");
-    List<KeyEndpoint> endpoints = KeyEndpoint.in(ClusterFiles.read(folder.resolve("cluster.yaml")).configuration());
+    List<KeyEndpoint> endpoints =
+        KeyEndpoint.in(ClusterFiles.read(folder.resolve("cluster.yaml")).configuration());
     assertThat(endpoints).hasSize(1);
-    assertThat(endpoints.get(0).signer().key()).isEqualTo(new ValidatorKey(address, "/etc/follower.json"));
+    assertThat(endpoints.get(0).signer().key())
+        .isEqualTo(new ValidatorKey(address, "/etc/follower.json"));
     assertThat(endpoints.get(0).request().settings()).containsEntry("http", url);
   }
 
   @Test
   void validatorWithoutItsAddressSaysWhatIsNotProtected() {
-    assertThat(init("icon" + PAIR).expect(0)).containsIgnoringWhitespaces("does not notice a follower that signs");
+    assertThat(init("icon" + PAIR).expect(0))
+        .containsIgnoringWhitespaces("does not notice a follower that signs");
   }
 
   @Test

@@ -40,7 +40,8 @@ final class SigningCheck {
 
   /** Whether a log line reports the validator's key in another client, which no step causes. */
   static boolean reportsMisplacedKey(String line) {
-    return line.contains("answers with the validator's key") || line.contains("another signer was detected");
+    return line.contains("answers with the validator's key")
+        || line.contains("another signer was detected");
   }
 
   private void stepBegins(Step step) {

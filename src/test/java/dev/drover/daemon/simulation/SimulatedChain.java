@@ -15,7 +15,7 @@ public final class SimulatedChain {
   public static final Duration BLOCK_TIME = Duration.ofSeconds(2);
   static final int LAG_BLOCKS = 200;
   private static final long FIRST_HEIGHT = 5000;
-private static final int UNSYNCED_BLOCKS = 6;
+  private static final int UNSYNCED_BLOCKS = 6;
 
   private record Lag(String machine, long blocks) {}
 

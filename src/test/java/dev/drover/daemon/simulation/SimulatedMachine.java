@@ -260,7 +260,7 @@ public final class SimulatedMachine implements Closeable {
       endProcess();
       watchdog.disarm();
       services.powerLost();
-signer.powerLost();
+      signer.powerLost();
       changeDisk(
           () -> {
             // These are not synced.

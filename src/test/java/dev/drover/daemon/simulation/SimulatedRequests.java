@@ -1,7 +1,5 @@
 package dev.drover.daemon.simulation;
 
-import java.util.Locale;
-
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
@@ -16,6 +14,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,6 +31,7 @@ public final class SimulatedRequests {
   public static final String CHECKS =
       ", checks: {height: {http: \"http://192.0.2.1/\", value: /result, attribute: block-height,"
           + " advances-within: 10s, interval: 2s, startup: 4s, failures: 2}}";
+
   /** The address of the key that the simulated validator has, without the prefix of its chain. */
   public static final String VALIDATOR_DIGITS = "2f48b49ca5e8990fddea4d901dc22cd993322ee8";
 
@@ -74,18 +74,18 @@ public final class SimulatedRequests {
   /** How often checks have asked a service. */
   public int readCount;
 
-private final SimulatedServices services;
+  private final SimulatedServices services;
   private final SimulatedChain chain;
-private final SimulatedCluster cluster;
-private final String machine;
+  private final SimulatedCluster cluster;
+  private final String machine;
 
   private final @Nullable GivenFile file;
 
   SimulatedRequests(SimulatedServices services, SimulatedCluster cluster, String machine) {
     this.services = services;
     this.chain = cluster.chain;
-this.cluster = cluster;
-this.machine = machine;
+    this.cluster = cluster;
+    this.machine = machine;
     this.file = cluster.setup.file();
     this.height =
         file == null
@@ -121,7 +121,7 @@ this.machine = machine;
         return ResourceAgent.completeWithoutRunning(checkNode(call), whenEnded);
       }
       readCount++;
-boolean answers =
+      boolean answers =
           !isRefusing
               && !refusingServices.contains(service)
               && services.state(service) != SimulatedServices.State.BROKEN;
@@ -147,15 +147,19 @@ boolean answers =
   /** Answers for both ICON and CometBFT, at the port that the signer and its follower share. */
   private AgentResult reportKey() {
     boolean isSigning = cluster.machine(machine).signer.canSign();
-    boolean isFollowing = Objects.requireNonNull(file).chainServices().stream().anyMatch(service -> services.state(service).isActive());
+    boolean isFollowing =
+        Objects.requireNonNull(file).chainServices().stream()
+            .anyMatch(service -> services.state(service).isActive());
     if (isRefusing || !(isSigning || isFollowing || hasStrayClient)) {
       return AgentResult.error("Connection refused", Duration.ZERO);
     }
     boolean hasKey = hasStrayClient || (isSigning ? !signerLacksKey : followerHasKey);
     String digits = hasKey ? VALIDATOR_DIGITS : "f".repeat(40);
-    return output("""
+    return output(
+        """
         {"setting": {"address": "hx%s"}, "result": {"validator_info": {"address": "%s"}}}
-        """.formatted(digits, digits.toUpperCase(Locale.ROOT)));
+        """
+            .formatted(digits, digits.toUpperCase(Locale.ROOT)));
   }
 
   private static String checkNameOf(AgentCall call) {

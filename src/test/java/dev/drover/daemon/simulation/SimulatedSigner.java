@@ -6,7 +6,8 @@ import java.util.Set;
 /**
  * The validator client of one machine. It votes at the height after each block that its machine
  * gets, from the beginning of its start or promotion to the end of its stop or demotion, even if
- * those fail. Like goloop, it knows only its own votes, and recalls them only for the height at which it starts.
+ * those fail. Like goloop, it knows only its own votes, and recalls them only for the height at
+ * which it starts.
  */
 public final class SimulatedSigner {
   private final SimulatedCluster cluster;

@@ -1,7 +1,5 @@
 package dev.drover.daemon.command.changes;
 
-import dev.drover.daemon.command.check.ValidatorKeyCheck;
-
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.NodeMode;
 import dev.drover.change.OperatingSettings;
@@ -14,6 +12,7 @@ import dev.drover.daemon.command.check.HandoverCheck;
 import dev.drover.daemon.command.check.NewSettingsCheck;
 import dev.drover.daemon.command.check.RemoteNodeCheck;
 import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
+import dev.drover.daemon.command.check.ValidatorKeyCheck;
 import dev.drover.daemon.command.check.WatchdogLevelCheck;
 import dev.drover.daemon.command.surveys.PrivateParameterSurvey;
 import dev.drover.daemon.core.NodeContext;
@@ -193,8 +192,16 @@ public final class ConfigurationCommandHandler {
                     HandoverCheck.findProblem(
                         next,
                         request.state().configuration(),
-                        context.site().memberNames(), stored.versions())).or(() -> ValidatorKeyCheck.findProblem(next, request.state().configuration(), context.site().memberNames(), stored.versions()));
-if (problem.isPresent()) {
+                        context.site().memberNames(),
+                        stored.versions()))
+            .or(
+                () ->
+                    ValidatorKeyCheck.findProblem(
+                        next,
+                        request.state().configuration(),
+                        context.site().memberNames(),
+                        stored.versions()));
+    if (problem.isPresent()) {
       throw new IllegalArgumentException(problem.get());
     }
   }

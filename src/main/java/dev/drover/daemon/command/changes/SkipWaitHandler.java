@@ -91,7 +91,10 @@ public final class SkipWaitHandler {
 
   private static String describe(HandoverWait wait) {
     return "skipped the handover of %s to %s: it may sign again what it has signed %s"
- .formatted(wait.resource(), wait.node(), wait.followsReboot() ? "before the reboot" : "on another node");
+        .formatted(
+            wait.resource(),
+            wait.node(),
+            wait.followsReboot() ? "before the reboot" : "on another node");
   }
 
   private static String warnOf(HandoverWait wait) {

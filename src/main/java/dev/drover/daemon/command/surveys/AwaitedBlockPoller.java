@@ -1,16 +1,17 @@
 package dev.drover.daemon.command.surveys;
 
-import dev.drover.daemon.leader.ActiveLeader;
-import dev.drover.protocol.Capability;
 import dev.drover.daemon.command.CommandDependencies;
-import java.time.Duration;
-import dev.drover.model.plan.HandoverWait;
-import dev.drover.protocol.MemberRequest;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.model.config.SignerConfig;
+import dev.drover.model.plan.HandoverWait;
+import dev.drover.protocol.Capability;
+import dev.drover.protocol.MemberRequest;
+import java.time.Duration;
 
 /**
- * Has the node on which a signer waits read its newest block, while this member leads. A handover then does not wait for the interval of a check. On the event loop only.
+ * Has the node on which a signer waits read its newest block, while this member leads. A handover
+ * then does not wait for the interval of a check. On the event loop only.
  */
 public final class AwaitedBlockPoller {
   /** Gives a read in each second, even if a request is delayed a little. */
@@ -35,20 +36,29 @@ public final class AwaitedBlockPoller {
       return;
     }
     for (HandoverWait wait : leader.handoverWaits()) {
-      if (wait.endedAt() != null && !wait.isOverdue(context.clock().instant()) && canAsk(wait.node())) {
+      if (wait.endedAt() != null
+          && !wait.isOverdue(context.clock().instant())
+          && canAsk(wait.node())) {
         SignerConfig.in(leader.state().configuration()).stream()
             .filter(signer -> signer.resource().equals(wait.resource()))
-            .forEach(signer -> send(wait.node(), new MemberRequest.ReadBlockTime(signer.attribute())));
+            .forEach(
+                signer -> send(wait.node(), new MemberRequest.ReadBlockTime(signer.attribute())));
       }
     }
   }
 
   private boolean canAsk(String node) {
     return dependencies.membership().reachableNodes().contains(node)
-        && dependencies.messaging().protocolVersions().isUnderstoodBy(node, Capability.EXTRA_BLOCK_READS);
+        && dependencies
+            .messaging()
+            .protocolVersions()
+            .isUnderstoodBy(node, Capability.EXTRA_BLOCK_READS);
   }
 
   private void send(String node, MemberRequest request) {
-    dependencies.messaging().pendingRequests().send(node, request.sentFor(context.node()), response -> {});
+    dependencies
+        .messaging()
+        .pendingRequests()
+        .send(node, request.sentFor(context.node()), response -> {});
   }
 }

@@ -1,26 +1,28 @@
 package dev.drover.daemon.command.surveys;
 
-import dev.drover.daemon.leader.ActiveLeader;
-import dev.drover.model.config.CheckConfig;
-import dev.drover.executor.check.CheckTrial;
-import dev.drover.daemon.command.CommandDependencies;
-import dev.drover.model.config.Configuration;
-import java.time.Duration;
-import java.util.HashMap;
-import java.time.Instant;
-import dev.drover.protocol.JsonResponse;
-import dev.drover.model.config.KeyEndpoint;
 import dev.drover.controller.KeyRespondent;
-import java.util.List;
 import dev.drover.controller.LoadedKeyRecorder;
-import java.util.Map;
-import dev.drover.protocol.MemberRequest;
+import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.executor.check.CheckTrial;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.KeyEndpoint;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.JsonResponse;
+import dev.drover.protocol.MemberRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
- * Has each node ask its blockchain client which key it has loaded, while this member leads. A monitor would not do, because a key can also answer where the cluster runs nothing. On the event loop only.
+ * Has each node ask its blockchain client which key it has loaded, while this member leads. A
+ * monitor would not do, because a key can also answer where the cluster runs nothing. On the event
+ * loop only.
  */
 public final class LoadedKeyPoller {
   private static final Duration TICK = Duration.ofMillis(250);
@@ -78,33 +80,46 @@ public final class LoadedKeyPoller {
   /** A client that has just started or stopped is asked at once. */
   private boolean isDue(Target target, KeyRespondent respondent) {
     Request latest = latestRequests.get(target);
-    return latest == null || !latest.respondent().equals(respondent) || !now().isBefore(latest.due());
+    return latest == null
+        || !latest.respondent().equals(respondent)
+        || !now().isBefore(latest.due());
   }
 
   private void send(ActiveLeader leader, Target target, KeyRespondent respondent) {
     CheckConfig check = target.endpoint().request();
     Instant sentAt = now();
     // Requests must not pile up at a client that hangs.
-    Request unanswered = new Request(respondent, sentAt.plus(check.timeout()).plus(check.interval()));
+    Request unanswered =
+        new Request(respondent, sentAt.plus(check.timeout()).plus(check.interval()));
     latestRequests.put(target, unanswered);
-    dependencies.messaging().pendingRequests().send(
+    dependencies
+        .messaging()
+        .pendingRequests()
+        .send(
             target.node(),
-            new MemberRequest.TryCheck(target.endpoint().name(), check.toOptions()).sentFor(context.node()),
+            new MemberRequest.TryCheck(target.endpoint().name(), check.toOptions())
+                .sentFor(context.node()),
             response -> {
               // The other half of the interval is left for the answer, the decision and the stop.
               Instant due = sentAt.plus(check.interval().dividedBy(2));
               latestRequests.replace(target, unanswered, new Request(respondent, due));
-              JsonResponse.read(response, CheckTrial.class).ifPresent(trial -> answerReceived(leader, target, respondent, trial));
+              JsonResponse.read(response, CheckTrial.class)
+                  .ifPresent(trial -> answerReceived(leader, target, respondent, trial));
             });
   }
 
-  private void answerReceived(ActiveLeader leader, Target target, KeyRespondent respondent, CheckTrial trial) {
+  private void answerReceived(
+      ActiveLeader leader, Target target, KeyRespondent respondent, CheckTrial trial) {
     if (leader != dependencies.leadershipManager().activeLeader()) {
       return;
     }
     readEndpoints(leader);
     if (endpoints.contains(target.endpoint())) {
-      new LoadedKeyRecorder(leader.clusterController(), target.endpoint(), target.node(), context.clock().instant())
+      new LoadedKeyRecorder(
+              leader.clusterController(),
+              target.endpoint(),
+              target.node(),
+              context.clock().instant())
           .record(respondent, Objects.requireNonNullElse(trial.value(), ""));
     }
   }

@@ -77,7 +77,8 @@ class HandoverInClusterTest {
           .doesNotContain("or node2 lags");
       cluster.runFor(Duration.ofSeconds(70));
       assertThat(status(cluster))
-          .contains("The chain has halted, or node2 lags", "only idle", "can cost the stake").doesNotContain("would not have to wait");
+          .contains("The chain has halted, or node2 lags", "only idle", "can cost the stake")
+          .doesNotContain("would not have to wait");
 
       CommandResponse warning = cluster.send("skip-wait", Map.of("resource", "peer"));
       assertThat(warning.succeeded()).isFalse();
@@ -95,7 +96,9 @@ class HandoverInClusterTest {
 
   /** Lets the signer wait on node2 for a halted chain, and returns what resumes the chain. */
   private static Runnable waitWithRareChecks(ScriptedCluster cluster) {
-    cluster.succeed("config-apply", forced(FILE.text().replace("interval: 2s", "interval: 10min, startup: 1s")));
+    cluster.succeed(
+        "config-apply",
+        forced(FILE.text().replace("interval: 2s", "interval: 10min, startup: 1s")));
     cluster.runFor(PAUSE);
     Runnable resume = cluster.begin(Step.Kind.HALT_CHAIN, "node1");
     cluster.succeed("amend", Operator.nodeAttribute("node1", "standby", "true"));
@@ -162,8 +165,9 @@ class HandoverInClusterTest {
   }
 
   @Test
-  void lastSignerResumesAfterALossOfQuorumButWaitsAfterAPowerLossOfAll() { try (ScriptedCluster cluster = start(Setup.Feature.WITNESS, Setup.Feature.SNAPSHOTS)) { Runnable resume =
-      cluster.begin(Step.Kind.HALT_CHAIN, "node1");
+  void lastSignerResumesAfterALossOfQuorumButWaitsAfterAPowerLossOfAll() {
+    try (ScriptedCluster cluster = start(Setup.Feature.WITNESS, Setup.Feature.SNAPSHOTS)) {
+      Runnable resume = cluster.begin(Step.Kind.HALT_CHAIN, "node1");
       List<String> others = List.of("node2", Setup.WITNESS);
       others.forEach(name -> cluster.machine(name).powerOff());
       cluster.await("the signer stops", () -> !cluster.isRunning("peer", "node1"));
@@ -176,8 +180,10 @@ class HandoverInClusterTest {
       cluster.boot("node1", "node2", Setup.WITNESS);
       cluster.runFor(Duration.ofSeconds(100));
       assertThat(cluster.countCalls("start peer")).isEqualTo(2);
-      assertThat(status(cluster)).contains("node1 signed last, but may have lost its newest blocks in a reboot");
-      assertThat(cluster.send("skip-wait", Map.of("resource", "peer")).text()).contains("even with its record of signatures");
+      assertThat(status(cluster))
+          .contains("node1 signed last, but may have lost its newest blocks in a reboot");
+      assertThat(cluster.send("skip-wait", Map.of("resource", "peer")).text())
+          .contains("even with its record of signatures");
 
       resume.run();
       cluster.awaitRunning("peer", "node1");

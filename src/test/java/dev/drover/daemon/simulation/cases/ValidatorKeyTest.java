@@ -1,33 +1,35 @@
 package dev.drover.daemon.simulation.cases;
 
-import org.junit.jupiter.api.AfterEach;
-import dev.drover.protocol.Capability;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.drover.daemon.ClusterMember;
-import dev.drover.protocol.ClusterMessage;
-import java.time.Duration;
 import dev.drover.daemon.simulation.GivenFile;
-import java.util.List;
-import java.util.Map;
 import dev.drover.daemon.simulation.Operator;
-import org.junit.jupiter.params.ParameterizedTest;
 import dev.drover.daemon.simulation.ScriptedCluster;
-import java.util.Set;
 import dev.drover.daemon.simulation.Setup;
-import dev.drover.daemon.simulation.Step;
 import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.SimulatedRequests;
+import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
+import dev.drover.protocol.Capability;
+import dev.drover.protocol.ClusterMessage;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import dev.drover.levels.TestLevel;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests what daemons in virtual time do about the keys with which clients answer. */
 @Tag(TestLevel.SWEEPS)
 class ValidatorKeyTest {
-  private static final GivenFile PAIR = GivenFile.at("src/test/simulation/validators/peer-and-citizen.yaml");
-  private static final GivenFile ROLES = GivenFile.at("src/test/simulation/validators/role-commands.yaml");
+  private static final GivenFile PAIR =
+      GivenFile.at("src/test/simulation/validators/peer-and-citizen.yaml");
+  private static final GivenFile ROLES =
+      GivenFile.at("src/test/simulation/validators/role-commands.yaml");
   private static final Duration INTERVAL = Duration.ofSeconds(5);
   private static final Duration PAUSE = Duration.ofSeconds(30);
   private static final String DETECTION = "answers with the validator's key";
@@ -107,7 +109,8 @@ class ValidatorKeyTest {
     setAttribute("pcmk2", "standby", true);
     clientOn("pcmk1").followerHasKey = hasKey;
     long starts = cluster.countCalls("start ctzservice pcmk1");
-    cluster.succeed("config-apply", forced(PAIR.text().replace("priority: 10", "target-role: Stopped")));
+    cluster.succeed(
+        "config-apply", forced(PAIR.text().replace("priority: 10", "target-role: Stopped")));
     cluster.runFor(PAUSE);
     assertThat(cluster.countCalls("start ctzservice pcmk1")).isEqualTo(starts + 1);
 
@@ -211,15 +214,21 @@ class ValidatorKeyTest {
   @Test
   void addressIsRejectedIfInvalidOrUnknownToAMember() {
     start(PAIR);
-    assertThat(cluster.send("config-apply", forced(PAIR.text().replace(": hx", ": cx"))).text()).contains("expected `hx` and 40 hexadecimal digits");
+    assertThat(cluster.send("config-apply", forced(PAIR.text().replace(": hx", ": cx"))).text())
+        .contains("expected `hx` and 40 hexadecimal digits");
 
     ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
     SimulatedMachine older = cluster.machine(cluster.awaitFollower());
-    cluster.succeed("config-apply", forced(PAIR.text().replace("x-drover-validator-address", "x-unused")));
+    cluster.succeed(
+        "config-apply", forced(PAIR.text().replace("x-drover-validator-address", "x-unused")));
     cluster.runFor(PAUSE);
-    ClusterMessage report = new ClusterMessage.NodeReportMessage(older.member().orElseThrow().nodeWorker().createReport(), Capability.VALIDATOR_KEY.version() - 1);
+    ClusterMessage report =
+        new ClusterMessage.NodeReportMessage(
+            older.member().orElseThrow().nodeWorker().createReport(),
+            Capability.VALIDATOR_KEY.version() - 1);
     leader.loop().execute(() -> leader.messageReceived(older.identity, null, report));
 
-    assertThat(cluster.send("config-apply", forced(PAIR.text())).text()).contains("runs an older release that would disregard it");
+    assertThat(cluster.send("config-apply", forced(PAIR.text())).text())
+        .contains("runs an older release that would disregard it");
   }
 }

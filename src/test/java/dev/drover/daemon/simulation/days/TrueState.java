@@ -95,9 +95,9 @@ final class TrueState {
       }
       if (machine.signer.canSign()) {
         lastSigner = machine;
-} else if (machine == lastSigner && !machine.isOn()) {
-lastSigner = null;
-}
+      } else if (machine == lastSigner && !machine.isOn()) {
+        lastSigner = null;
+      }
       State main = machine.services.state(service.main());
       // A quick start may fall between two observations, but not together with its stop.
       boolean isRestarting = main == State.STOPPING || main == State.STARTING;
