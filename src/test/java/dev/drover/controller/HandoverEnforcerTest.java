@@ -1,5 +1,10 @@
 package dev.drover.controller;
 
+import java.io.ByteArrayInputStream;
+import dev.drover.format.cib.CibReader;
+import dev.drover.format.cib.CibWriter;
+import java.io.StringWriter;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.common.DefaultScheduler;
@@ -195,6 +200,17 @@ class HandoverEnforcerTest {
 
     assertThat(record().unrecalledUntil("node1")).isEqualTo(at(104).toEpochMilli());
     assertThat(record().unrecalledUntil("node2")).isEqualTo(at(100).toEpochMilli());
+  }
+
+  @Test
+  void exportedStateKeepsTheReboots() throws Exception {
+    startDaemon("node1", "node1-2", "boot-2");
+    StringWriter cib = new StringWriter();
+    CibWriter.write(fixture.replicatedState, cib);
+
+    ClusterState read = CibReader.read(new ByteArrayInputStream(cib.toString().getBytes(StandardCharsets.UTF_8)), "cib", warning -> {});
+
+    assertThat(read.status().memory().signerRecords().get("peer").reboots()).containsOnlyKeys("node1");
   }
 
   @Test
