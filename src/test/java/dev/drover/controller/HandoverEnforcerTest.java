@@ -433,9 +433,13 @@ class HandoverEnforcerTest {
     assertThat(enforcer.permits(promotion, Set.of("peer"), fixture.now)).isFalse();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void controllerPromotesASignerOnlyWithQuorumEvenIfFencingIsWaived(boolean hasQuorum)
+  @Test
+void controllerPromotesNoSignerWithoutQuorumEvenIfFencingIsWaived() throws Exception {
+assertPromotesOnlyWithQuorum(true);
+assertPromotesOnlyWithQuorum(false);
+}
+
+private void assertPromotesOnlyWithQuorum(boolean hasQuorum)
       throws Exception {
     fixture =
         ControllerFixture.settled(

@@ -68,7 +68,7 @@ public final class SimulatedRequests {
   /** Whether a client with the validator's key runs here that no agent stops. */
   public boolean hasStrayClient;
 
-  /** How long an answer about the key is on its way. */
+  /** How long a request for the key is on its way to the client. */
   public Duration keyDelay = Duration.ZERO;
 
   /** How often checks have asked a service. */
@@ -110,8 +110,8 @@ public final class SimulatedRequests {
           result -> whenEnded.accept(isUnit && isPromoted(result) ? output("") : result));
     }
     if (call.resource().contains("/loaded-key/")) {
-      AgentResult answer = reportKey();
-      cluster.time.after(keyDelay, () -> whenEnded.accept(answer));
+      
+      cluster.time.after(keyDelay, () -> whenEnded.accept(reportKey()));
       return () -> {};
     }
     if (call.task() == Task.STATUS) {

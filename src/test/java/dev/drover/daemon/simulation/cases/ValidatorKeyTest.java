@@ -183,7 +183,7 @@ class ValidatorKeyTest {
   }
 
   @Test
-  void lateAnswerOfTheSignerIsNotAttributedToWhatFollowsIt() {
+  void lateAnswerOfTheSignerIsNotAttributedToWhatPrecededIt() {
     start(PAIR);
     clientOn("pcmk1").keyDelay = Duration.ofMillis(4900);
     clientOn("pcmk2").keyDelay = Duration.ofMillis(4900);
