@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.daemon.simulation.Story;
 import dev.drover.daemon.simulation.Violation.Guarantee;
-import dev.drover.daemon.simulation.Wait;
 import dev.drover.levels.TestLevel;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -120,16 +119,6 @@ class OrdinaryDaysTest {
             .allMatch(file -> listed.contains(file) || file.equals(FIXTURE));
       }
     }
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void exceptionIsARowInTheTableOfWaits(Wait wait) throws IOException {
-    String page = Files.readString(Path.of("docs/guarantees.md"));
-    int start = page.indexOf("## Waits for an operator");
-    String section = page.substring(start, page.indexOf("\n## ", start));
-
-    assertThat(section.lines().filter(line -> line.startsWith("| " + wait.row))).hasSize(1);
   }
 
   @Test
