@@ -428,6 +428,22 @@ resource:
     meaning: >-
       For a signer in a cluster with several chains: the node attribute with the time of a node's newest block. Unless it is
       set, that of the signer's own `block-time` check applies, or else `block-time`.
+  x-drover-validator-address:
+    type: text
+    applies: signer
+    protects: true
+    instead: "set it on the signer, beside `x-drover-handover-margin`"
+    meaning: >-
+      For a signer of ICON or CometBFT: the public address of its key. Each node asks its client which key it has loaded, at
+      the server of the `block-time` check. A follower that has this key is stopped until a cleanup.
+  x-drover-follower-key-file:
+    type: text
+    applies: signer
+    protects: true
+    instead: "set it on the signer, beside `x-drover-handover-margin`"
+    meaning: >-
+      For a signer with `x-drover-validator-address`: the absolute path of its follower's key file. The follower does not
+      start while that file is missing or empty, or contains the address.
   x-drover-examine:
     type: choice
     values: [auto, never, idle, always]

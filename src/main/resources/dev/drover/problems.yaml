@@ -119,8 +119,22 @@ Signers:
   other-signer:
     see: docs/validator.md
     text: |-
-      A signer has detected another one with its key. It now signs nowhere. Find
-      and stop the other signer before you run `drover resource cleanup RESOURCE`.
+      A signer has detected another one with its key, or the key answers on a node
+      that may not sign. The signer now signs nowhere, but a key that answers in
+      maintenance is only reported. Find and stop the other signer before you run
+      `drover resource cleanup RESOURCE`.
+  follower-has-key:
+    see: docs/validator.md
+    text: |-
+      A follower had loaded the validator's key, and may have signed. It is stopped,
+      so the signer cannot fail over to its node. Give it a key of its own on every
+      node, and then run `drover resource cleanup RESOURCE`.
+  signer-lacks-key:
+    see: docs/validator.md
+    text: |-
+      The signer's client reports another key than `x-drover-validator-address`.
+      Either the validator is not signing, or that option is wrong, and protects
+      nothing.
   handover-waiting:
     see: docs/validator.md
     text: |-
@@ -132,12 +146,14 @@ Signers:
     text: |-
       A signer cannot take over, because the chain has halted, or its new node
       does not follow it. Check both. Without a new block, the signer can safely
-      resume only on the node that signed last.
+      resume only on the node that signed last, and only if that has not rebooted.
+      If the chain is merely idle, send a transaction.
   handover-unsupported:
     see: docs/upgrade.md
     text: |-
-      A member's release or the stored rules lack the handover. Upgrade that
-      member, or convert a copy of the rules with `drover policy upgrade`.
+      A member's release or the stored rules lack the handover, or the release lacks
+      `x-drover-validator-address`. Upgrade that member, or convert a copy of the
+      rules with `drover policy upgrade`.
   block-time-ahead:
     see: docs/validator.md
     text: |-

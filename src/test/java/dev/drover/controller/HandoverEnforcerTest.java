@@ -1,16 +1,13 @@
 package dev.drover.controller;
 
-import java.io.ByteArrayInputStream;
-import dev.drover.format.cib.CibReader;
-import dev.drover.format.cib.CibWriter;
-import java.io.StringWriter;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.controller.gate.SignerRecords;
 import dev.drover.controller.transition.ResourceCleanup;
+import dev.drover.format.cib.CibReader;
+import dev.drover.format.cib.CibWriter;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.KeyEndpoint;
@@ -35,6 +32,8 @@ import dev.drover.state.OperationHistoryWriter.HistoryEntry;
 import dev.drover.state.PlannedOperation;
 import dev.drover.state.StatusDraft;
 import dev.drover.state.StatusPatch;
+import java.io.ByteArrayInputStream;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -208,9 +207,14 @@ class HandoverEnforcerTest {
     StringWriter cib = new StringWriter();
     CibWriter.write(fixture.replicatedState, cib);
 
-    ClusterState read = CibReader.read(new ByteArrayInputStream(cib.toString().getBytes(StandardCharsets.UTF_8)), "cib", warning -> {});
+    ClusterState read =
+        CibReader.read(
+            new ByteArrayInputStream(cib.toString().getBytes(StandardCharsets.UTF_8)),
+            "cib",
+            warning -> {});
 
-    assertThat(read.status().memory().signerRecords().get("peer").reboots()).containsOnlyKeys("node1");
+    assertThat(read.status().memory().signerRecords().get("peer").reboots())
+        .containsOnlyKeys("node1");
   }
 
   @Test
@@ -434,13 +438,12 @@ class HandoverEnforcerTest {
   }
 
   @Test
-void controllerPromotesNoSignerWithoutQuorumEvenIfFencingIsWaived() throws Exception {
-assertPromotesOnlyWithQuorum(true);
-assertPromotesOnlyWithQuorum(false);
-}
+  void controllerPromotesNoSignerWithoutQuorumEvenIfFencingIsWaived() throws Exception {
+    assertPromotesOnlyWithQuorum(true);
+    assertPromotesOnlyWithQuorum(false);
+  }
 
-private void assertPromotesOnlyWithQuorum(boolean hasQuorum)
-      throws Exception {
+  private void assertPromotesOnlyWithQuorum(boolean hasQuorum) throws Exception {
     fixture =
         ControllerFixture.settled(
             """

@@ -10,8 +10,10 @@ import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.OptionUse;
 import dev.drover.format.OptionUse.Target;
 import dev.drover.model.config.SafeToRunTwice;
+import dev.drover.model.config.ValidatorKey;
 import dev.drover.model.fact.Finding;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -28,6 +30,12 @@ class OptionPlacesTest {
   private static final String COMPOSE = "agent: 'compose:a'";
   private static final String OPTIONS = "options: {@}";
   private static final String PARAMETERS = "parameters: {@}";
+  private static final String MARGIN = "x-drover-handover-margin: 5s";
+  private static final String BLOCK_CHECK =
+      "checks: {block: {http: 'http://127.0.0.1:9000/api/v3', block-time: icon}}";
+  private static final String ADDRESS = "hx" + "a".repeat(40);
+  private static final Map<String, String> EXAMPLES =
+      Map.of(ValidatorKey.ADDRESS, ADDRESS, ValidatorKey.FOLLOWER_FILE, "/key.json");
   private static final String OF_UNIT = "SERVICE UNIT UNIT_OR_SCRIPT";
   private static final String OF_OCF = "SERVICE OCF_AGENT";
 
@@ -69,7 +77,7 @@ class OptionPlacesTest {
               "RESOURCE",
               OF_OCF + " GUEST_MACHINE"),
           place(
-              primitive(OCF, "options: {x-drover-handover-margin: 5s, @}"),
+              primitive(OCF, BLOCK_CHECK, "options: {" + MARGIN + ", @}"),
               "RESOURCE",
               OF_OCF + " SIGNER SINGLE_PRIMITIVE"),
           place(
@@ -189,9 +197,12 @@ class OptionPlacesTest {
             .anyMatch(other -> other.name().equals(option.name()) && place.isIn(other.scope()));
   }
 
-  /** Returns a file that also sets the cluster option which the option needs. */
+  /** Returns a file that also sets the other options which the option needs. */
   private static String fileWith(OptionDefinition option, Location place) {
     String text = place.text();
+    if (option.name().equals(ValidatorKey.FOLLOWER_FILE)) {
+      text = text.replace(MARGIN, MARGIN + ", " + ValidatorKey.ADDRESS + ": " + ADDRESS);
+    }
     OptionUse.Prerequisite needed = option.use().prerequisite();
     if (needed != null) {
       String setting = needed.option() + ": " + needed.values().stream().findFirst().orElse("1");
@@ -209,7 +220,7 @@ class OptionPlacesTest {
       case CHOICE -> option.values().get(0);
       case PERCENTAGE -> "50%";
       case INSTANT -> "2026-01-01T00:00:00Z";
-      default -> "2";
+      default -> EXAMPLES.getOrDefault(option.name(), "2");
     };
   }
 }

@@ -110,7 +110,7 @@ public final class SimulatedRequests {
           result -> whenEnded.accept(isUnit && isPromoted(result) ? output("") : result));
     }
     if (call.resource().contains("/loaded-key/")) {
-      
+
       cluster.time.after(keyDelay, () -> whenEnded.accept(reportKey()));
       return () -> {};
     }
