@@ -36,7 +36,7 @@ public enum RemedyKind {
   STOP_OTHER_SIGNER("find and stop the other signer first", "drover resource cleanup %1$s"),
   KEEP_ONE_SIGNER("make sure that only one client runs with the validator's key", ""),
   REPLACE_FOLLOWER_KEY(
-      "give %1$s a key of its own on every node first", "drover resource cleanup %1$s"),
+      "first fix %1$s on every node: it needs a key of its own", "drover resource cleanup %1$s"),
   CORRECT_SIGNER_KEY(
       "correct x-drover-validator-address, or the client's key file before a restart",
       "drover resource restart %1$s"),
