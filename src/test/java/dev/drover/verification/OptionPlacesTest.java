@@ -11,6 +11,7 @@ import dev.drover.format.OptionUse;
 import dev.drover.format.OptionUse.Target;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.config.ValidatorKey;
+import dev.drover.model.config.SignerConfig;
 import dev.drover.model.fact.Finding;
 import java.util.List;
 import java.util.Map;
@@ -171,7 +172,12 @@ class OptionPlacesTest {
       }
       boolean ordersDevices = option.name().equals("priority") && place.isIn(Target.FENCE_DEVICE);
       if (isInScope && place.isIn(option.use().target()) && !ordersDevices) {
-        assertThat(findings).as(text).isEmpty();
+        // A margin makes a unit a signer, whose missing guard is a finding about the whole
+        // resource.
+        boolean isMargin = option.name().equals(SignerConfig.MARGIN);
+        assertThat(findings)
+            .as(text)
+            .allMatch(finding -> isMargin && finding.problem().contains("has no guard"));
         placesWithEffect++;
       } else {
         assertReported(option, findings, text);
