@@ -8,6 +8,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SignerConfig;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.HandoverWait;
+import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.InstanceName;
@@ -81,6 +82,13 @@ final class HandoverEnforcer {
     change((signer, record) -> SignerRecords.update(record, signer, current.state(), now), now);
   }
 
+  /** Makes a node wait for a new block, because it may have lost blocks at which it has signed. */
+  void machineRebooted(String node, Instant now) {
+    if (!signers.isEmpty()) {
+      current.edit(status -> SignerRecords.recordReboot(status, node, now));
+    }
+  }
+
   /** Forgets the block of a node whose machine or follower may have restarted unseen. */
   void daemonStarted(String node, Instant now) {
     signers.forEach(signer -> removeReport(signer, node));
@@ -139,8 +147,28 @@ final class HandoverEnforcer {
   private boolean activatesAfterConflict(PlannedOperation operation) {
     String primitive = primitiveOf(operation);
     return SignerConflict.underPresentNames(current.state()).stream()
-            .anyMatch(conflict -> conflict.resource().equals(primitive))
-        && enters(SignerConfig.roleOf(primitive, configuration), operation.entry().task());
+        .anyMatch(
+            conflict -> conflict.resource().equals(primitive) && forbids(conflict, operation));
+  }
+
+  private boolean forbids(SignerConflict conflict, PlannedOperation operation) {
+    return conflict.concernsOneInstance(configuration)
+        ? conflict.node().equals(ClaimRecorder.activatedNode(operation))
+        : enters(SignerConfig.roleOf(conflict.resource(), configuration), operation.entry().task());
+  }
+
+  /** Returns a call with what its node needs to check the key file before a follower starts. */
+  PlannedAgentCall withKeyFile(PlannedOperation operation, PlannedAgentCall call) {
+    return signers.stream()
+        .filter(
+            signer ->
+                operation.entry().task() == Task.START
+                    && signer.startsAsFollower(primitiveOf(operation)))
+        .map(signer -> signer.key().toStartVariables())
+        .filter(variables -> !variables.isEmpty())
+        .findFirst()
+        .map(call::withMeta)
+        .orElse(call);
   }
 
   private static boolean enters(Role role, TaskName task) {

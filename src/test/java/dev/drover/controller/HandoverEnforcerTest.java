@@ -6,9 +6,13 @@ import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.controller.gate.SignerRecords;
 import dev.drover.controller.transition.ResourceCleanup;
+import dev.drover.format.cib.CibReader;
+import dev.drover.format.cib.CibWriter;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.KeyEndpoint;
 import dev.drover.model.config.SignerConfig;
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
@@ -18,6 +22,7 @@ import dev.drover.model.status.SignerRecord;
 import dev.drover.model.task.Task;
 import dev.drover.protocol.FencingAssignment;
 import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.MessageCodec;
 import dev.drover.protocol.NodeReport;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.TestRuleEngines;
@@ -27,6 +32,9 @@ import dev.drover.state.OperationHistoryWriter.HistoryEntry;
 import dev.drover.state.PlannedOperation;
 import dev.drover.state.StatusDraft;
 import dev.drover.state.StatusPatch;
+import java.io.ByteArrayInputStream;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -37,6 +45,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests which reports and ends count for a handover. The margin is 5 s, and node1 signs at first.
@@ -50,12 +60,18 @@ class HandoverEnforcerTest {
   @BeforeEach
   void startSigner() throws Exception {
     fixture = new ControllerFixture("scenarios/handover/cluster.yaml");
-    fixture.startNodes("node1", "node2");
+    startDaemon("node1", "node1-1", "boot-1");
+    fixture.startNodes("node2");
     fixture.finishOperations();
     reportAt(6, "node1", 6);
     fixture.finishOperations();
     assertThat(record().hasSignedLast("node1")).isTrue();
     fixture.now = at(100);
+  }
+
+  private void startDaemon(String node, String daemon, String boot) {
+    fixture.controller.nodeReported(
+        new NodeReport(node, daemon, List.of(), List.of()).with(boot, List.of()), fixture.now);
   }
 
   private static Instant at(int second) {
@@ -158,6 +174,87 @@ class HandoverEnforcerTest {
   }
 
   @Test
+  void rebootedNodeNeedsABlockAfterItsRebootEvenAfterACleanStopAndAnElection() {
+    setStandby("node2", true);
+    setStandby("node1", true);
+    fixture.now = at(200);
+    startDaemon("node1", "node1-2", "boot-2");
+    fixture.finishOperations();
+    fixture.now = at(300);
+    lead(fixture.replicatedState, ControllerFixture.SCHEDULER);
+
+    reportAt(300, "node1", 205);
+    assertThat(fixture.pendingOperationNames()).isEmpty();
+    reportAt(300, "node1", 206);
+    fixture.finishOperations();
+    assertThat(record().hasSignedLast("node1")).isTrue();
+  }
+
+  @Test
+  void rebootIsNotBeforeTheNewestBlockAndDelaysNoOtherNode() {
+    setStandby("node1", true);
+    reportAt(100, "node2", 104);
+
+    startDaemon("node1", "node1-2", "boot-2");
+
+    assertThat(record().unrecalledUntil("node1")).isEqualTo(at(104).toEpochMilli());
+    assertThat(record().unrecalledUntil("node2")).isEqualTo(at(100).toEpochMilli());
+  }
+
+  @Test
+  void exportedStateKeepsTheReboots() throws Exception {
+    startDaemon("node1", "node1-2", "boot-2");
+    StringWriter cib = new StringWriter();
+    CibWriter.write(fixture.replicatedState, cib);
+
+    ClusterState read =
+        CibReader.read(
+            new ByteArrayInputStream(cib.toString().getBytes(StandardCharsets.UTF_8)),
+            "cib",
+            warning -> {});
+
+    assertThat(read.status().memory().signerRecords().get("peer").reboots())
+        .containsOnlyKeys("node1");
+  }
+
+  @Test
+  void restartOfTheDaemonAndRebootOfTheBackupKeepTheExemption() {
+    setStandby("node1", true);
+
+    startDaemon("node1", "node1-2", "boot-1");
+    startDaemon("node2", "node2-2", "boot-2");
+
+    assertThat(record().hasSignedLast("node1")).isTrue();
+  }
+
+  @Test
+  void rebootEndsASkippedWaitAndMakesTheEndOfAForeignCopyCountOnItsOwnNode() {
+    SignerRecord ended = record().withEnd("node1", 10).withEnd("node2", 30).withSkippedOn("node2");
+
+    SignerRecord rebooted = ended.withReboot("node2", 20);
+
+    assertThat(rebooted.unrecalledUntil("node2")).isEqualTo(30);
+    assertThat(rebooted.skippedOn()).isNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void recordWithoutRebootsKeepsTheExemptionOnlyIfItsSignerRuns(boolean isRunning)
+      throws Exception {
+    setStandby("node1", !isRunning);
+    String stored =
+        new String(MessageCodec.toJson(record()), StandardCharsets.UTF_8)
+            .replace(",\"reboots\":{}", "");
+    SignerRecord older =
+        MessageCodec.fromJson(stored.getBytes(StandardCharsets.UTF_8), SignerRecord.class);
+    assertThat(older.reboots()).isNull();
+
+    replaceRecord(older);
+
+    assertThat(record().hasSignedLast("node1")).isEqualTo(isRunning);
+  }
+
+  @Test
   void probeThatFindsNothingIsNoClaim() {
     change(status -> status.node("node2").removeHistory("peer"));
     assertThat(fixture.pendingOperationNames()).contains("monitor peer node2");
@@ -229,7 +326,26 @@ class HandoverEnforcerTest {
     assertThat(record().endBesides("node1")).isEqualTo(at(100).toEpochMilli());
   }
 
-  private static Configuration edited(UnaryOperator<String> edit) throws Exception {
+  @Test
+void machineThatReplacesTheLastSignerUnderItsNameWaitsForABlock() {
+ setStandby("node2", true);
+ setStandby("node1", true);
+ StatusDraft status = new StatusDraft(fixture.replicatedState);
+ status.removeNode("node1");
+ fixture = new ControllerFixture(status.toState(), new LeaderToken(1, 2, 0));
+ fixture.now = at(200);
+
+ startDaemon("node1", "new-daemon", "new-machine");
+ fixture.controller.start(fixture.now);
+
+ fixture.finishOperationsExcept("start peer node1");
+ assertThat(fixture.pendingOperationNames()).isEmpty();
+ reportAt(206, "node1", 206);
+ fixture.finishOperationsExcept("start peer node1");
+ assertThat(fixture.pendingOperationNames()).contains("start peer node1");
+}
+
+private static Configuration edited(UnaryOperator<String> edit) throws Exception {
     String file = Files.readString(Path.of("scenarios/handover/cluster.yaml"));
     return ClusterFileReader.read(edit.apply(file), "c.yaml").configuration();
   }
@@ -270,6 +386,41 @@ class HandoverEnforcerTest {
   }
 
   @Test
+  void followerWithTheKeyThatTheRulesLeaveRunningCountsAsAnotherSigner() throws Exception {
+    String address = "hx" + "a".repeat(40);
+    Configuration named =
+        edited(
+            file ->
+                file.replace("margin: 5s", "margin: 5s, x-drover-validator-address: " + address));
+    RuleEngine rules =
+        TestRuleEngines.withoutRule(
+            RuleEngine.load(Path.of("rules")),
+            "A signer that has detected another signer is neither started nor promoted until a cleanup");
+    lead(
+        new ClusterState(named, fixture.replicatedState.status()),
+        new Scheduler(rules, DefaultScheduler.optionDefaults()));
+    fixture.finishOperations();
+    KeyEndpoint endpoint = KeyEndpoint.in(named).get(0);
+    KeyRespondent follower =
+        KeyRespondent.find(endpoint, "node2", fixture.controller).orElseThrow();
+
+    for (int second : List.of(100, 110, 111)) {
+      new LoadedKeyRecorder(fixture.controller, endpoint, "node2", at(second))
+          .record(follower, address);
+    }
+
+    assertThat(SignerConflict.allIn(fixture.replicatedState.status().memory()))
+        .containsExactlyInAnyOrder(
+            new SignerConflict(
+                "citizen", "node2", at(100).toEpochMilli(), SignerConflict.Kind.FOLLOWER_KEY),
+            new SignerConflict(
+                "peer", "node2", at(111).toEpochMilli(), SignerConflict.Kind.STRAY_KEY));
+    HandoverEnforcer gate =
+        new HandoverEnforcer(new WorkingState(fixture.replicatedState), () -> {});
+    assertThat(gate.permits(operation(Task.START, "citizen", "node1"), null, at(111))).isFalse();
+  }
+
+  @Test
   void detectionUnderAFormerNameLastsUntilACleanupOfTheNewOne() throws Exception {
     fixture.controller.configurationChanged(
         edited(
@@ -303,6 +454,59 @@ class HandoverEnforcerTest {
     PlannedOperation promotion = operation(Task.PROMOTE, "peer", "node1");
     assertThat(enforcer.permits(promotion, null, fixture.now)).isTrue();
     assertThat(enforcer.permits(promotion, Set.of("peer"), fixture.now)).isFalse();
+  }
+
+  @Test
+  void controllerPromotesNoSignerWithoutQuorumEvenIfFencingIsWaived() throws Exception {
+    assertPromotesOnlyWithQuorum(true);
+    assertPromotesOnlyWithQuorum(false);
+  }
+
+  private void assertPromotesOnlyWithQuorum(boolean hasQuorum) throws Exception {
+    fixture =
+        ControllerFixture.settled(
+            """
+        cluster: validator
+        options: {fencing-enabled: false, no-quorum-policy: ignore}
+        nodes: [node1]
+        resources:
+          - clone: peers
+            options: {promotable: true, x-drover-handover-margin: 5s}
+            of: {primitive: peer, agent: "ocf:test:peer"}
+        """);
+    replaceRecord(record().takenOverBy("node1"));
+    if (!hasQuorum) {
+      fixture.controller.quorumLost(ControllerFixture.reportOfStarts("node1", "peer"));
+    }
+
+    change(status -> status.node("node1").attributes().put("master-peer", "10"));
+
+    fixture.finishOperationsExcept("promote peer node1");
+    assertThat(fixture.pendingOperationNames().contains("promote peer node1"))
+        .as("%s", fixture.events)
+        .isEqualTo(hasQuorum);
+  }
+
+  private void skipWait() {
+    HandoverWait wait =
+        fixture.controller.executionPolicy().orElseThrow().timedWaits().handovers().get(0);
+    change(status -> SignerRecords.skipWait(status, wait));
+  }
+
+  private void replaceRecord(SignerRecord record) {
+    change(status -> status.updateMemory(memory -> memory.withSigners(Map.of("peer", record))));
+  }
+
+  @Test
+  void skippedWaitBeginsAgainWhenAnUnobservedNodeEnds() {
+    setStandby("node1", true);
+    skipWait();
+    assertThat(fixture.pendingOperationNames()).containsExactly(MAKE_ROOM);
+
+    // The node has no claim, so this presence ends at once.
+    replaceRecord(record().withPresence("node1", SignerRecord.Presence.UNOBSERVED));
+
+    assertStarts(false);
   }
 
   @Test

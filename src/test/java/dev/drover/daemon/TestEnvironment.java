@@ -7,6 +7,8 @@ import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.LocalMachine;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.rules.PlannerLoader;
+import dev.drover.executor.AgentCall;
+import dev.drover.executor.AgentResult;
 import dev.drover.executor.Examiner;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.ProcessWatch.ProcessTable;
@@ -25,6 +27,7 @@ import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  * The environment of a {@link TestCluster} member: another systemd, and perhaps simulated agents.
  */
 public final class TestEnvironment extends SystemEnvironment {
+  /** In the URL of a check, stands for the name of the node that runs it. */
+  static final String OWN_NODE = "OWN-NODE";
+
   private static final Path RULES = Path.of("rules");
 
   /** Loaded by the path that commands use, so that the commands of all tests share its engine. */
@@ -112,7 +118,25 @@ public final class TestEnvironment extends SystemEnvironment {
 
   @Override
   public ResourceAgent resourceAgent() {
-    return simulatedAgents == null ? super.resourceAgent() : simulatedAgents.agentOf(site.node());
+    return simulatedAgents == null ? this::startWithNodeName : simulatedAgents.agentOf(site.node());
+  }
+
+  /** All nodes share one loopback address, so a server tells their checks apart by the path. */
+  private ResourceAgent.RunningCall startWithNodeName(
+      AgentCall call, Consumer<AgentResult> whenEnded) {
+    Map<String, String> parameters = new LinkedHashMap<>(call.parameters());
+    parameters.computeIfPresent("http", (key, url) -> url.replace(OWN_NODE, site.node()));
+    AgentCall own =
+        new AgentCall(
+            call.agent(),
+            call.resource(),
+            call.task(),
+            call.interval(),
+            call.timeout(),
+            parameters,
+            call.metaAttributes(),
+            call.startDelay());
+    return super.resourceAgent().start(own, whenEnded);
   }
 
   @Override

@@ -39,6 +39,10 @@ class MemberRequestTest {
     assertSentAs(new MemberRequest.HasReach("a"), "member-has-reach", Map.of("#node", "a"));
     assertSentAs(new MemberRequest.ListCheckStates(), "member-check-states", Map.of());
     assertSentAs(
+        new MemberRequest.ReadBlockTime("time"),
+        "member-read-block-time",
+        Map.of("attribute", "time"));
+    assertSentAs(
         new MemberRequest.TryCheck("web", Map.of("key", "1")),
         "member-try-check",
         Map.of("#resource", "web", "key", "1"));

@@ -1,9 +1,11 @@
 package dev.drover.cli.starter;
 
+import dev.drover.model.config.KeyFormat;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Writes the starter for a validator that changes places with a follower. */
@@ -28,6 +30,8 @@ abstract class ValidatorStarterCommand extends StarterCommand {
       description = "An address that moves with the validator, if it needs one.")
   private @Nullable String address;
 
+  @Mixin private ValidatorKeyOptions keyOptions = new ValidatorKeyOptions();
+
   /** Implements {@code drover config init icon}. */
   @Command(
       name = "icon",
@@ -42,7 +46,8 @@ abstract class ValidatorStarterCommand extends StarterCommand {
 
     @Override
     Starter createStarter() {
-      return createFor("icon", OptionValues.localUrl("--rpc-port", port, "/api/v3"));
+      return createFor(
+          "icon", KeyFormat.ICON, OptionValues.localUrl("--rpc-port", port, "/api/v3"));
     }
   }
 
@@ -60,18 +65,20 @@ abstract class ValidatorStarterCommand extends StarterCommand {
 
     @Override
     Starter createStarter() {
-      return createFor("cometbft", OptionValues.localUrl("--rpc-port", port, "/status"));
+      return createFor(
+          "cometbft", KeyFormat.COMETBFT, OptionValues.localUrl("--rpc-port", port, "/status"));
     }
   }
 
-  final Starter createFor(String chain, String blockUrl) {
+  final Starter createFor(String chain, KeyFormat keyFormat, String blockUrl) {
     TemplateValues values = new TemplateValues().put("chain", chain).put("block-url", blockUrl);
     ClientRoles roles = new ClientRoles(values);
     roles.add("--unit", unitName, "");
     roles.add("--follower-unit", followerName, "follower-");
-    List<String> preparations = new ArrayList<>();
+    keyOptions.addTo(values, keyFormat);
+List<String> preparations = new ArrayList<>();
     preparations.add(
-        "Stop every other client that has the key, and check that the follower cannot sign.");
+        keyOptions.describePreparation());
     preparations.addAll(roles.describePreparations());
     if (address != null) {
       FloatingAddress.parse(address).addTo(values);

@@ -9,6 +9,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.SignerConflict;
 import dev.drover.model.status.SignerRecord;
 import dev.drover.model.status.SignerRecord.Presence;
 import dev.drover.state.StatusDraft;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +34,12 @@ public final class SignerRecords {
     ClusterState claimed = withClaims(state);
     Map<String, SignerRecord> records = new TreeMap<>(state.status().memory().signerRecords());
     for (SignerConfig signer : SignerConfig.in(state.configuration())) {
-      records.computeIfAbsent(signer.resource(), name -> turnOn(signer, claimed, now));
+      records.compute(
+          signer.resource(),
+          (name, record) ->
+              record == null
+                  ? turnOn(signer, claimed, now)
+                  : upgrade(record, signer, claimed, now));
     }
     return state.withMemory(state.status().memory().withSigners(records));
   }
@@ -85,16 +92,51 @@ public final class SignerRecords {
         .isPresent();
   }
 
+  /**
+   * Completes a record of release 0.6.0, which says nothing about reboots. Each node counts as
+   * rebooted, unless the signer runs there.
+   */
+  private static SignerRecord upgrade(
+      SignerRecord before, SignerConfig signer, ClusterState state, Instant now) {
+    if (before.reboots() != null) {
+      return before;
+    }
+    long time = new BlockReports(signer, state, now).timeOfEnd();
+    SignerRecord record = before.withReboots(Map.of());
+    for (NodeState node : state.status().nodes()) {
+      if (!runsForCluster(signer, node)) {
+        record = record.withReboot(node.name(), time);
+      }
+    }
+    return record;
+  }
+
+  /** Records for all signers that a node's machine is not known to have kept running. */
+  public static void recordReboot(StatusDraft status, String node, Instant now) {
+    ClusterState state = status.toState();
+    Map<String, SignerRecord> records = new TreeMap<>(state.status().memory().signerRecords());
+    for (SignerConfig signer : SignerConfig.in(state.configuration())) {
+      long time = new BlockReports(signer, state, now).timeOfEnd();
+      records.computeIfPresent(
+          signer.resource(),
+          (name, record) -> upgrade(record, signer, state, now).withReboot(node, time));
+    }
+    status.updateMemory(memory -> memory.withSigners(records));
+  }
+
   /** Records the claims that have begun or ended, and the blocks that the nodes hold. */
   public static SignerRecord update(
       SignerRecord before, SignerConfig signer, ClusterState state, Instant now) {
     BlockReports reports = new BlockReports(signer, state, now);
     Set<String> names = new TreeSet<>(before.presences().keySet());
     state.status().nodes().forEach(node -> names.add(node.name()));
-    SignerRecord record = before;
+    Set<String> copies = findCopiesOfKey(signer, state);
+    names.addAll(copies);
+    SignerRecord record = upgrade(before, signer, state, now);
     for (String name : names) {
       Presence earlier = before.presences().get(name);
-      Presence present = findPresence(signer, name, earlier, state);
+      Presence present =
+          copies.contains(name) ? Presence.CLAIMED : findPresence(signer, name, earlier, state);
       if (present != earlier) {
         record =
             present == null
@@ -117,6 +159,29 @@ public final class SignerRecords {
             && record.hasNewBlock(owner, signer.marginMs())
         ? record.takenOverBy(owner)
         : record;
+  }
+
+  /**
+   * Names the other clients that have the signer's key. Each has its own record of signatures, so
+   * it counts like a further node that is removed at its end. That end then holds on its own node
+   * too.
+   */
+  private static Set<String> findCopiesOfKey(SignerConfig signer, ClusterState state) {
+    return SignerConflict.allIn(state.status().memory()).stream()
+        .filter(conflict -> isCopyOfKey(conflict, signer, state))
+        .map(conflict -> conflict.node() + "/" + conflict.resource())
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean isCopyOfKey(
+      SignerConflict conflict, SignerConfig signer, ClusterState state) {
+    List<String> names = conflict.namesIn(state.configuration());
+    return switch (conflict.kind()) {
+      case EXIT -> false;
+      case STRAY_KEY -> names.contains(signer.resource());
+      case FOLLOWER_KEY ->
+          conflict.mayFollowerRun(state) && names.stream().anyMatch(signer::startsAsFollower);
+    };
   }
 
   private static boolean isRemoved(String name, ClusterState state) {

@@ -35,6 +35,7 @@ public final class ClusterProblemFinder {
             concluded.ofNodes(),
             new SafetyGateProblems(observation).find(),
             new ForeignStartProblems(observation).find(),
+            new KeyProblems(observation).find(),
             new HandoverProblems(observation).find(),
             concluded.ofResources(),
             new HoldProblems(observation).find(),

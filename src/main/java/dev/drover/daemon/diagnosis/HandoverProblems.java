@@ -3,8 +3,10 @@ package dev.drover.daemon.diagnosis;
 import dev.drover.controller.gate.BlockReports;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.KeyEndpoint;
 import dev.drover.model.config.OtherSignerCodes;
 import dev.drover.model.config.SignerConfig;
+import dev.drover.model.config.ValidatorKey;
 import dev.drover.model.fact.AwaitsHandover;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.HandoverWait;
@@ -20,6 +22,9 @@ import java.util.stream.Stream;
 
 /** Finds the signers that wait for a block, and what keeps a handover from working. */
 public final class HandoverProblems extends ProblemSearch {
+  private static final String PURPOSE_OF_WAIT =
+      "The wait keeps it from signing a height twice. Ending it with `skip-wait` can cost the stake, even if all nodes show the same height";
+
   HandoverProblems(ClusterObservation observation) {
     super(observation);
   }
@@ -39,15 +44,18 @@ public final class HandoverProblems extends ProblemSearch {
     if (signers.isEmpty()) {
       return List.of();
     }
-    String text = "%s runs a release without the handover: while it leads, %s can sign twice";
+    Capability needed =
+        KeyEndpoint.in(configuration).isEmpty() ? Capability.HANDOVER : Capability.VALIDATOR_KEY;
+    String lack = needed == Capability.HANDOVER ? "the handover" : ValidatorKey.ADDRESS;
+    String text = "%s runs a release without %s: while it leads, %s can sign twice";
     return members.stream()
-        .filter(member -> versions.hasReportedOlder(member, Capability.HANDOVER))
+        .filter(member -> versions.hasReportedOlder(member, needed))
         .map(
             member ->
                 ClusterProblem.error(
                     ProblemId.HANDOVER_UNSUPPORTED,
                     member,
-                    text.formatted(member, ProblemText.join(signers)),
+                    text.formatted(member, lack, ProblemText.join(signers)),
                     RemedyKind.UPGRADE_NODE.of(member)))
         .toList();
   }
@@ -92,15 +100,25 @@ public final class HandoverProblems extends ProblemSearch {
         wait.blockTime() == null
             ? "Check the follower on " + wait.node()
             : "The chain has halted, or " + wait.node() + " lags";
-    String alternative =
-        wait.lastSigner() == null
-            ? ""
-            : ". On %s, which signed last, it would not have to wait".formatted(wait.lastSigner());
+    String idleChain =
+        wait.blockTime() == null ? "" : ". If the chain is only idle, send a transaction";
     error(
         ProblemId.HANDOVER_STALLED,
         name,
-        "%s. %s%s".formatted(wait.describe(), cause, alternative),
+        "%s. %s%s%s. %s"
+            .formatted(
+                wait.describe(), cause, describeLastSigner(wait), idleChain, PURPOSE_OF_WAIT),
         RemedyKind.ASK_WHY.of(name));
+  }
+
+  private static String describeLastSigner(HandoverWait wait) {
+    if (wait.lastSigner() != null) {
+      return ". On %s, which signed last, it would not have to wait".formatted(wait.lastSigner());
+    }
+    return wait.rebootedSigner() == null
+        ? ""
+        : ". %s signed last, but may have lost its newest blocks in a reboot"
+            .formatted(wait.rebootedSigner());
   }
 
   private void addFutureBlocks(SignerConfig signer) {

@@ -7,6 +7,7 @@ import dev.drover.executor.MonitorChecks;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.check.CheckHost;
 import dev.drover.executor.check.CheckReading;
+import dev.drover.executor.check.KeyFileCheck;
 import dev.drover.executor.check.OtherNodes;
 import dev.drover.executor.check.ResourceChecks;
 import dev.drover.executor.check.RoleOperation;
@@ -16,6 +17,7 @@ import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
 import dev.drover.model.RoleCommand;
 import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.ValidatorKey;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.task.Task;
 import java.time.Duration;
@@ -72,6 +74,27 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
       return ResourceAgent.completeWithoutRunning(
           AgentResult.completed(code, "", Duration.ZERO), whenEnded);
     }
+    Optional<ValidatorKey> key = ValidatorKey.ofStart(call.metaAttributes());
+    return call.task() == Task.START && key.isPresent()
+        ? startFollower(call, new KeyFileCheck(key.get()), whenEnded)
+        : run(call, whenEnded);
+  }
+
+  private RunningCall startFollower(
+      AgentCall start, KeyFileCheck keyFile, Consumer<AgentResult> whenEnded) {
+    CallSequence calls = new CallSequence(this::run);
+    calls.start(
+        keyFile.callBefore(start),
+        result ->
+            keyFile
+                .findRefusal(result)
+                .ifPresentOrElse(
+                    whenEnded,
+                    () -> calls.start(start.followUp(Task.START, result.duration()), whenEnded)));
+    return calls;
+  }
+
+  private RunningCall run(AgentCall call, Consumer<AgentResult> whenEnded) {
     return call.metaAttributes().containsKey(RoleCommand.QUERY.option())
         ? new RoleOperation(agents, timer, call.withoutChecks(), whenEnded).start()
         : agents.start(call.withoutChecks(), whenEnded);

@@ -23,6 +23,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.FencingDeviceAccess;
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
@@ -517,6 +518,14 @@ public final class ActiveLeader
   /** Returns whether the reports have arrived for which this leader has waited. */
   public boolean isDeciding() {
     return isDeciding;
+  }
+
+  /** Returns the signers that wait in the latest decision. */
+  public List<HandoverWait> handoverWaits() {
+    return clusterController
+        .executionPolicy()
+        .map(policy -> policy.timedWaits().handovers())
+        .orElse(List.of());
   }
 
   /** Returns the token of the latest decision. */

@@ -1,6 +1,7 @@
 package dev.drover.scheduler.facts;
 
 import dev.drover.model.fact.BecameTrue;
+import dev.drover.model.fact.InstanceHasKey;
 import dev.drover.model.fact.LastFencing;
 import dev.drover.model.fact.LastLocation;
 import dev.drover.model.fact.LastNodeAttribute;
@@ -85,7 +86,11 @@ public final class MemoryFacts {
       nodes.entries().forEach(node -> addAttributes(facts, memory, node, now));
     }
     for (SignerConflict conflict : SignerConflict.underPresentNames(state)) {
-      facts.add(new OtherSignerDetected(conflict.resource(), id(nodes, conflict.node())));
+      String node = id(nodes, conflict.node());
+      facts.add(
+          conflict.concernsOneInstance(state.configuration())
+              ? new InstanceHasKey(conflict.resource(), node)
+              : new OtherSignerDetected(conflict.resource(), node));
     }
     for (TrackedCondition condition : memory.trackedConditions()) {
       int number = 0;

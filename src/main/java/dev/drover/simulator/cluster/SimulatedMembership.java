@@ -1,6 +1,7 @@
 package dev.drover.simulator.cluster;
 
 import dev.drover.controller.PreviousLeaderFencing;
+import dev.drover.controller.gate.SignerRecords;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
@@ -31,6 +32,9 @@ public final class SimulatedMembership {
   private final QuorumCalculator quorumCalculator;
   private ClusterState initialStateOfNewMembers;
   private List<Partition> partitions = new ArrayList<>();
+
+  /** The members that have booted, and have not been in a partition with quorum since. */
+  private final Set<String> bootedWithoutQuorum = new HashSet<>();
 
   /**
    * Starts with the partitions that the machines form.
@@ -189,6 +193,17 @@ public final class SimulatedMembership {
       boolean hasQuorum) {
     List<String> known = partition.members();
     partition.setMembers(newMembers);
+    for (String node : newMembers) {
+      if (hasQuorum
+          && bootedWithoutQuorum.remove(node)
+          && !partition.state().status().memory().signerRecords().isEmpty()) {
+        // A partition without quorum may have had its first report, but has replicated nothing.
+        partition
+            .controller()
+            .changeStatusWithoutPlanning(
+                status -> SignerRecords.recordReboot(status, node, now()), now());
+      }
+    }
     if (partition.state().status().quorate() != hasQuorum) {
       partition.updateState(status -> status.setQuorum(hasQuorum));
     }
@@ -206,6 +221,17 @@ public final class SimulatedMembership {
       }
     }
     world.pair().partitionChanged(partition);
+  }
+
+  /** Updates all partitions after a machine has booted. */
+  public void machineBooted(String node) {
+    bootedWithoutQuorum.add(node);
+    update();
+  }
+
+  /** Whether a node is a member whose last boot the replicated state knows. */
+  boolean isBootRecorded(String node) {
+    return isMember(node) && !bootedWithoutQuorum.contains(node);
   }
 
   private Instant now() {

@@ -12,6 +12,7 @@ import dev.drover.daemon.command.check.HandoverCheck;
 import dev.drover.daemon.command.check.NewSettingsCheck;
 import dev.drover.daemon.command.check.RemoteNodeCheck;
 import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
+import dev.drover.daemon.command.check.ValidatorKeyCheck;
 import dev.drover.daemon.command.check.WatchdogLevelCheck;
 import dev.drover.daemon.command.surveys.PrivateParameterSurvey;
 import dev.drover.daemon.core.NodeContext;
@@ -189,6 +190,13 @@ public final class ConfigurationCommandHandler {
             .or(
                 () ->
                     HandoverCheck.findProblem(
+                        next,
+                        request.state().configuration(),
+                        context.site().memberNames(),
+                        stored.versions()))
+            .or(
+                () ->
+                    ValidatorKeyCheck.findProblem(
                         next,
                         request.state().configuration(),
                         context.site().memberNames(),

@@ -77,7 +77,8 @@ class HandoverInClusterTest {
           .doesNotContain("or node2 lags");
       cluster.runFor(Duration.ofSeconds(70));
       assertThat(status(cluster))
-          .contains("The chain has halted, or node2 lags. On node1, which signed last");
+          .contains("The chain has halted, or node2 lags", "only idle", "can cost the stake")
+          .doesNotContain("would not have to wait");
 
       CommandResponse warning = cluster.send("skip-wait", Map.of("resource", "peer"));
       assertThat(warning.succeeded()).isFalse();
@@ -90,6 +91,52 @@ class HandoverInClusterTest {
       assertThat(cluster.succeed("skip-wait", ACCEPTING))
           .contains("skipped the handover of peer to node2");
       cluster.awaitCall("stop citizen node2");
+    }
+  }
+
+  /** Lets the signer wait on node2 for a halted chain, and returns what resumes the chain. */
+  private static Runnable waitWithRareChecks(ScriptedCluster cluster) {
+    cluster.succeed(
+        "config-apply",
+        forced(FILE.text().replace("interval: 2s", "interval: 10min, startup: 1s")));
+    cluster.runFor(PAUSE);
+    Runnable resume = cluster.begin(Step.Kind.HALT_CHAIN, "node1");
+    cluster.succeed("amend", Operator.nodeAttribute("node1", "standby", "true"));
+    cluster.awaitLog("peer on node2: waits for a block made after");
+    return resume;
+  }
+
+  private static int countReads(ScriptedCluster cluster, Duration time) {
+    int before = cluster.machine("node2").services.requests.readCount;
+    cluster.runFor(time);
+    return cluster.machine("node2").services.requests.readCount - before;
+  }
+
+  @Test
+  void waitEndsWithItsBlockWhateverTheIntervalOfTheCheck() {
+    try (ScriptedCluster cluster = start()) {
+      waitWithRareChecks(cluster).run();
+
+      cluster.runFor(Duration.ofSeconds(9));
+
+      assertThat(cluster.countCalls("stop citizen node2")).as(cluster::log).isOne();
+    }
+  }
+
+  @Test
+  void extraReadsFailNoCheckAndEndWhenTheWaitIsOverdue() {
+    try (ScriptedCluster cluster = start()) {
+      waitWithRareChecks(cluster);
+      cluster.machine("node2").services.requests.isRefusing = true;
+
+      for (int second = 0; second < 60; second++) {
+        assertThat(countReads(cluster, Duration.ofSeconds(1))).isBetween(1, 2);
+      }
+      cluster.runFor(Duration.ofSeconds(6));
+
+      assertThat(countReads(cluster, PAUSE)).isZero();
+      assertThat(cluster.countCalls("stop citizen node2")).isZero();
+      assertThat(status(cluster)).contains("On node1, which signed last");
     }
   }
 
@@ -118,9 +165,9 @@ class HandoverInClusterTest {
   }
 
   @Test
-  void lastSignerResumesAfterALossOfQuorumAndAfterAPowerLossOfAll() {
+  void lastSignerResumesAfterALossOfQuorumButWaitsAfterAPowerLossOfAll() {
     try (ScriptedCluster cluster = start(Setup.Feature.WITNESS, Setup.Feature.SNAPSHOTS)) {
-      cluster.begin(Step.Kind.HALT_CHAIN, "node1");
+      Runnable resume = cluster.begin(Step.Kind.HALT_CHAIN, "node1");
       List<String> others = List.of("node2", Setup.WITNESS);
       others.forEach(name -> cluster.machine(name).powerOff());
       cluster.await("the signer stops", () -> !cluster.isRunning("peer", "node1"));
@@ -131,6 +178,14 @@ class HandoverInClusterTest {
       others.forEach(name -> cluster.machine(name).powerOff());
       cluster.machine("node1").powerOff();
       cluster.boot("node1", "node2", Setup.WITNESS);
+      cluster.runFor(Duration.ofSeconds(100));
+      assertThat(cluster.countCalls("start peer")).isEqualTo(2);
+      assertThat(status(cluster))
+          .contains("node1 signed last, but may have lost its newest blocks in a reboot");
+      assertThat(cluster.send("skip-wait", Map.of("resource", "peer")).text())
+          .contains("even with its record of signatures");
+
+      resume.run();
       cluster.awaitRunning("peer", "node1");
     }
   }
