@@ -92,6 +92,9 @@ public enum Capability {
   /** Members read the passwords of alerts from files. */
   ALERT_SECRET_FILES(6),
 
+  /** The guard of a unit covers its containers. */
+  CONTAINER_GUARD(7),
+
   /** Nodes read a block time when the leader asks for it. */
   EXTRA_BLOCK_READS(7),
 

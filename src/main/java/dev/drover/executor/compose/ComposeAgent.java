@@ -3,6 +3,7 @@ package dev.drover.executor.compose;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.container.ContainerProcesses;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.tools.AgentTools;
 import dev.drover.model.status.OcfExitCode;
@@ -43,7 +44,7 @@ public final class ComposeAgent implements ResourceAgent {
    * @param directories the absolute paths in which engines are searched
    */
   public ComposeAgent(List<Path> folders, ProgramRunner programRunner) {
-    this(folders, programRunner, AgentTools.STATE_FOLDER, ContainerEngine::hasContainerProcess);
+    this(folders, programRunner, AgentTools.STATE_FOLDER, ContainerProcesses::exist);
   }
 
   /**

@@ -15,13 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds and runs the programs of docker, podman and Compose. */
 final class ContainerEngine {
-  /**
-   * The programs that are parents of containers, by engine. The program {@code docker} may be a
-   * wrapper of podman.
-   */
-  private static final Map<String, List<String>> PARENT_PROGRAMS =
-      Map.of("docker", List.of("containerd-shim", "conmon"), "podman", List.of("conmon"));
-
   private final List<Path> folders;
   private final ProgramRunner programRunner;
 
@@ -33,15 +26,6 @@ final class ContainerEngine {
   ContainerEngine(List<Path> folders, ProgramRunner programRunner) {
     this.folders = List.copyOf(folders);
     this.programRunner = programRunner;
-  }
-
-  /** Checks whether any container of an engine has a process on this machine. */
-  static boolean hasContainerProcess(String runtime) {
-    List<String> parentPrograms = PARENT_PROGRAMS.getOrDefault(runtime, List.of(runtime));
-    return ProcessHandle.allProcesses()
-        .flatMap(process -> process.info().command().stream())
-        .map(command -> Path.of(command).getFileName().toString())
-        .anyMatch(program -> parentPrograms.stream().anyMatch(program::startsWith));
   }
 
   /** Returns the path of a program, or null if it is missing. */

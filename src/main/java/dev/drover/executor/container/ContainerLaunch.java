@@ -30,4 +30,11 @@ public record ContainerLaunch(
   public boolean canBeListed() {
     return client.canAskEngine() && (!compose.isEmpty() || client.selector() instanceof Named);
   }
+
+  /** Returns the services of a project that the command names; empty for all. */
+  public List<String> services() {
+    return client.selector() instanceof ContainerClient.Project project
+        ? project.services()
+        : List.of();
+  }
 }

@@ -80,23 +80,8 @@ public final class ContainerSearch {
     return commands
         .run(concat(list, List.of("--all")), timeout)
         .exceptionallyCompose(failure -> commands.run(list, timeout.dividedBy(2)))
-        .exceptionallyCompose(failure -> confirmNoProject(client, failure, timeout.dividedBy(4)))
         .thenCompose(
             ids -> inspect(client, ids.strip().lines().toList(), Container.FORMAT, timeout));
-  }
-
-  /** A project's file may be on a disk that only the active node mounts. */
-  private CompletableFuture<String> confirmNoProject(
-      ContainerClient client, Throwable failure, Duration timeout) {
-    List<String> arguments =
-        List.of("ps", "--all", "--quiet", "--filter", "label=com.docker.compose.project");
-    return commands
-        .run(concat(client.engine(), arguments), timeout)
-        .thenCompose(
-            ids ->
-                ids.isBlank()
-                    ? completedFuture("")
-                    : CompletableFuture.<String>failedFuture(failure));
   }
 
   /** Lists the containers that now have the names of some earlier ones. */

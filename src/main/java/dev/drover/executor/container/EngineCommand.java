@@ -25,6 +25,7 @@ final class EngineCommand {
     ATTACH,
     COMPOSE,
     CONTAINER,
+    CREATE,
     LOGS,
     RENAME,
     RUN,
@@ -111,7 +112,7 @@ final class EngineCommand {
             : isSet("--detach", 'd') || options.containsKey("--wait");
     boolean forwardsSignals =
         !isDetached && !isSet("--tty", 't') && !"false".equals(options.get("--sig-proxy"));
-    List<String> command = wrap(engine).filter(any -> isReachable()).orElse(List.of());
+    List<String> command = reachableEngine();
     return selectors().stream()
         .map(selector -> new ContainerClient(command, selector, isDetached, forwardsSignals))
         .toList();
@@ -137,6 +138,13 @@ final class EngineCommand {
     List<String> project = Optional.ofNullable(compose).flatMap(this::wrap).orElse(List.of());
     List<String> create =
         verb == Verb.UP && !project.isEmpty() ? concat(project, creationArguments()) : List.of();
+    if (verb == Verb.CREATE && (compose != null || setsRestartPolicy())) {
+      // Another command starts these containers, with the policy that they get here.
+      ContainerClient creator =
+          new ContainerClient(reachableEngine(), new Unnamed(List.of()), false, false);
+      Policy policy = compose == null ? Policy.FROM_OPTION : policyOf(creator, true);
+      return List.of(new ContainerLaunch(creator, project, List.of(), policy));
+    }
     return toClients().stream()
         .map(
             client ->
@@ -173,6 +181,10 @@ final class EngineCommand {
       }
     }
     return concat(arguments, operands);
+  }
+
+  private List<String> reachableEngine() {
+    return wrap(engine).filter(any -> isReachable()).orElse(List.of());
   }
 
   private boolean isReachable() {

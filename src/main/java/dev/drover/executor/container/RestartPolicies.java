@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 
 /** Removes the restart policies with which an engine would start containers at boot. */
 public final class RestartPolicies {
@@ -18,9 +17,8 @@ public final class RestartPolicies {
       "Drover cannot tell which containers it starts; call Compose or the engine directly in"
           + " `ExecStart`, or use the agent `compose:PROJECT`";
 
-  /** Matches the output of {@code compose config}, in which each key has its own line. */
-  private static final Pattern POLICY_IN_FILE =
-      Pattern.compile("(?m)^ +(restart: ['\"]?(always|unless-stopped|on-failure)|restart_policy:)");
+  private static final String POLICY_AND_DIRECTORY =
+      "{{.HostConfig.RestartPolicy.Name}}|{{index .Config.Labels \"com.docker.compose.project.working_dir\"}}";
 
   private final CommandRunner commands;
 
@@ -46,25 +44,52 @@ public final class RestartPolicies {
         .thenAccept(output -> {});
   }
 
-  /** Says why a launch may start a container with a policy despite all removals, and what to do. */
-  public CompletableFuture<Optional<String>> findGap(ContainerLaunch launch, Duration timeout) {
-    return switch (launch.policy()) {
-      case NONE, KEPT -> completedFuture(Optional.empty());
-      case UNKNOWN -> completedFuture(Optional.of(UNKNOWN_LAUNCH));
-      case FROM_OPTION ->
-          completedFuture(Optional.of("its commands set a restart policy; remove `--restart`"));
-      case FROM_FILE ->
-          commands
-              .run(concat(launch.compose(), List.of("config")), timeout)
-              .thenApply(RestartPolicies::findGapInFile);
-    };
+  /**
+   * Checks without the Compose file whether a container of a project may have a policy.
+   *
+   * @param directory the directory of the service's commands; empty if it has none
+   */
+  public CompletableFuture<Boolean> mayRemain(
+      ContainerLaunch launch, String directory, Duration timeout) {
+    if (!launch.canBeListed() || launch.compose().isEmpty()) {
+      return completedFuture(launch.policy() != ContainerLaunch.Policy.NONE);
+    }
+    List<String> engine = launch.client().engine();
+    List<String> inspect = concat(engine, List.of("inspect", "--format", POLICY_AND_DIRECTORY));
+    String command = directory + " " + String.join(" ", launch.compose());
+    return commands
+        .run(
+            concat(engine, List.of("ps", "-aq", "--filter=label=com.docker.compose.project")),
+            timeout)
+        .thenCompose(
+            ids ->
+                ids.isBlank()
+                    ? completedFuture("")
+                    : commands.run(concat(inspect, ids.strip().lines().toList()), timeout))
+        .thenApply(output -> output.lines().anyMatch(line -> mayBeRestartedAndOwn(line, command)));
   }
 
-  private static Optional<String> findGapInFile(String file) {
-    return POLICY_IN_FILE.matcher(file).find()
-        ? Optional.of(
-            "its commands may create them anew, with the restart policy of their Compose file;"
-                + " set `restart: \"no\"` there")
-        : Optional.empty();
+  /** Compares only the last name of the directory, because the command may have a relative path. */
+  private static boolean mayBeRestartedAndOwn(String line, String command) {
+    String[] fields = line.split("\\|", 2);
+    return Container.isRestartedBy(fields[0])
+        && (!line.contains("/")
+            || ShellScript.isUnresolved(command)
+            || command.contains(line.substring(line.lastIndexOf('/') + 1)));
+  }
+
+  /** Says why a launch may start a container with a policy despite all removals, and what to do. */
+  public static Optional<String> findGap(ContainerLaunch launch, boolean isPolicyInFile) {
+    return switch (launch.policy()) {
+      case NONE, KEPT -> Optional.empty();
+      case UNKNOWN -> Optional.of(UNKNOWN_LAUNCH);
+      case FROM_OPTION -> Optional.of("its commands set a restart policy; remove `--restart`");
+      case FROM_FILE ->
+          isPolicyInFile
+              ? Optional.of(
+                  "its commands may create them anew, with the restart policy of their Compose file;"
+                      + " set `restart: \"no\"` there")
+              : Optional.empty();
+    };
   }
 }

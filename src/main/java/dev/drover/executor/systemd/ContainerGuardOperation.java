@@ -80,7 +80,21 @@ final class ContainerGuardOperation extends UnitOperation {
                 connection
                     .requestStatus(unit)
                     .thenAccept(now -> reportRunning(all, service.status(), now))
-                    .thenCompose(done -> launches.findGaps(all)));
+                    .thenApply(done -> UnitLaunches.findGaps(all)))
+        .exceptionallyCompose(failure -> excuse(failure, connection, service));
+  }
+
+  /** The files of a stopped unit may be on a disk that only the active node mounts. */
+  private CompletableFuture<List<String>> excuse(
+      Throwable failure, SystemdConnection connection, ServiceState service) {
+    CompletableFuture<List<String>> failed = CompletableFuture.failedFuture(failure);
+    if (service.status().isRunning()) {
+      return failed;
+    }
+    return new UnitLaunches(this, connection, service.withoutEnvironmentFiles())
+        .mayPolicyRemain()
+        .thenCompose(
+            mayRemain -> mayRemain ? failed : CompletableFuture.completedFuture(List.of()));
   }
 
   private void reportRunning(List<Launched> all, UnitStatus before, UnitStatus after) {
@@ -95,7 +109,7 @@ final class ContainerGuardOperation extends UnitOperation {
   private static Stream<Container> selectRunning(Launched launched) {
     ContainerClient client = launched.launch().client();
     return launched.containers().stream()
-        .filter(each -> each.isActive() && !each.isOneOff())
+        .filter(each -> each.isActive() && !each.isOneOff() && launched.starts(each))
         .filter(each -> client.isIdentified() && client.selector().matches(each, Instant.EPOCH));
   }
 

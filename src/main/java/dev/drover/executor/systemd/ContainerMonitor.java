@@ -3,6 +3,7 @@ package dev.drover.executor.systemd;
 import dev.drover.executor.container.Container;
 import dev.drover.executor.container.ContainerClient;
 import dev.drover.executor.container.ContainerLaunch;
+import dev.drover.executor.container.ContainerProcesses;
 import dev.drover.executor.systemd.UnitLaunches.Launched;
 import java.time.Instant;
 import java.util.HashMap;
@@ -59,6 +60,14 @@ final class ContainerMonitor {
             });
   }
 
+  /** Checks without the engine whether the containers of a service have ended together with it. */
+  boolean haveAllEnded(ServiceState service) {
+    Known known = knownByUnit.get(service.status().name);
+    return known != null
+        && containersOf(known.launched).stream().anyMatch(Container::isActive)
+        && !ContainerProcesses.exist("docker");
+  }
+
   private static boolean hasStartedAll(List<Launched> all, Instant start) {
     List<Container> containers = containersOf(all);
     return !containers.isEmpty() && containers.stream().allMatch(each -> hasRunSince(each, start));
@@ -79,10 +88,9 @@ final class ContainerMonitor {
   /** Leaves out other services of a project, and the containers that earlier starts have left. */
   private static Launched selectOwn(Launched all, Instant start) {
     ContainerClient.Selector selector = all.launch().client().selector();
-    return new Launched(
-        all.launch(),
+    return all.with(
         all.containers().stream()
-            .filter(each -> selector.matches(each, start))
+            .filter(each -> selector.matches(each, start) && all.starts(each))
             .filter(each -> !each.isOneOff() || selector instanceof ContainerClient.Named)
             .filter(each -> hasRunSince(each, start))
             .toList());

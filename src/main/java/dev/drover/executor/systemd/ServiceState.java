@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ServiceState(
     UnitStatus status, Map<String, Variant<?>> properties, List<UnitProcess> processes) {
-  private static final Pattern CONTAINER_ENGINE =
+  static final Pattern CONTAINER_ENGINE =
       Pattern.compile("(^|[ /])(docker|podman|nerdctl)(-compose)?( |$)");
 
   /** The values of {@code ExecMainCode} for a process that has not ended, and for an exit. */
@@ -247,6 +247,12 @@ record ServiceState(
   /** Checks whether systemd would forget that the unit has failed. */
   boolean forgetsFailure() {
     return text("CollectMode").equals("inactive-or-failed");
+  }
+
+  ServiceState withoutEnvironmentFiles() {
+    Map<String, Variant<?>> others = new HashMap<>(properties);
+    others.remove("EnvironmentFiles");
+    return new ServiceState(status, others, processes);
   }
 
   boolean hasMainProcess() {

@@ -8,14 +8,16 @@ import dev.drover.executor.container.ContainerLaunch;
 import dev.drover.executor.container.ContainerLaunch.Policy;
 import dev.drover.executor.container.ContainerSearch;
 import dev.drover.executor.container.RestartPolicies;
+import dev.drover.format.ComposeFile;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The containers that a guarded service starts. With a restart policy, their engine would start
@@ -24,8 +26,31 @@ import java.util.function.Function;
  * <p>Only the agent's thread uses this class.
  */
 final class UnitLaunches {
-  /** The containers that exist for one launch. */
-  record Launched(ContainerLaunch launch, List<Container> containers) {}
+  /**
+   * The containers that exist for one launch.
+   *
+   * @param file null without Compose, or if its output cannot be read
+   */
+  record Launched(ContainerLaunch launch, @Nullable ComposeFile file, List<Container> containers) {
+    Launched with(List<Container> others) {
+      return new Launched(launch, file, others);
+    }
+
+    boolean mayHavePolicyInFile() {
+      return file == null
+          || file.startedWith(launch.services()).stream().anyMatch(file::mayHaveRestartPolicy);
+    }
+
+    /** Checks whether the launch starts a container of its project. */
+    boolean starts(Container container) {
+      return file == null || file.startedWith(launch.services()).contains(container.service());
+    }
+
+    /** A service that is no longer in the file may be the launch's own under a former name. */
+    boolean mayOwn(Container container) {
+      return file == null || starts(container) || !file.has(container.service());
+    }
+  }
 
   private final UnitOperation operation;
   private final ServiceState service;
@@ -46,6 +71,16 @@ final class UnitLaunches {
     return !find(service, service.variables(), false).isEmpty();
   }
 
+  /** Checks whether the main commands themselves do so. */
+  static boolean existInMainCommands(ServiceState service) {
+    List<List<String>> main =
+        service
+            .commands("ExecStart")
+            .map(command -> command.expand(service.variables(), false))
+            .toList();
+    return !ClientFinder.findLaunches(main, service.variables()).isEmpty();
+  }
+
   /** Creates the containers, and removes their policies, so that the service can start them. */
   CompletableFuture<?> prepare() {
     return commands.startDependencies().thenCompose(done -> forEachLaunch(this::prepare));
@@ -54,22 +89,47 @@ final class UnitLaunches {
   private CompletableFuture<Launched> prepare(ContainerLaunch launch) {
     // Any other launch has no policy, or a gap that `findGaps` reports.
     if (launch.policy() != Policy.KEPT) {
-      return completedFuture(new Launched(launch, List.of()));
+      return completedFuture(new Launched(launch, null, List.of()));
     }
-    CompletableFuture<String> created =
-        launch.createCommand().isEmpty()
-            ? completedFuture("")
-            : commands.run(launch.createCommand(), operation.remainingTime());
-    return created.thenCompose(output -> list(launch)).thenCompose(this::removePolicies);
+    return readFile(launch)
+        .thenCompose(this::create)
+        .thenCompose(this::list)
+        .thenCompose(this::removePolicies);
+  }
+
+  private CompletableFuture<Launched> readFile(ContainerLaunch launch) {
+    if (launch.compose().isEmpty() || !launch.canBeListed()) {
+      return completedFuture(new Launched(launch, null, List.of()));
+    }
+    return commands
+        .run(Stream.concat(launch.compose().stream(), Stream.of("config")).toList(), timeout())
+        .thenApply(text -> new Launched(launch, ComposeFile.parse(text).orElse(null), List.of()));
+  }
+
+  private CompletableFuture<Launched> create(Launched planned) {
+    List<String> command = planned.launch.createCommand();
+    return command.isEmpty() || !planned.mayHavePolicyInFile()
+        ? completedFuture(planned)
+        : commands.run(command, operation.remainingTime()).thenApply(output -> planned);
   }
 
   /** Lists the containers that exist. */
   CompletableFuture<List<Launched>> list() {
-    return forEachLaunch(this::list);
+    return forEachLaunch(launch -> readFile(launch).thenCompose(this::list));
   }
 
-  private CompletableFuture<Launched> list(ContainerLaunch launch) {
-    return search.list(launch, timeout()).thenApply(found -> new Launched(launch, found));
+  private CompletableFuture<Launched> list(Launched planned) {
+    return search
+        .list(planned.launch, timeout())
+        .thenApply(all -> planned.with(all.stream().filter(planned::mayOwn).toList()));
+  }
+
+  /** Checks whether a container may have a policy, without reading any file of the service. */
+  CompletableFuture<Boolean> mayPolicyRemain() {
+    return inTurn(
+            find(service, service.variables(), false),
+            launch -> policies.mayRemain(launch, service.workingDirectory(), timeout()))
+        .thenApply(answers -> answers.contains(true));
   }
 
   /** Asks for the present state of some containers, and leaves out those that are gone. */
@@ -77,9 +137,7 @@ final class UnitLaunches {
     return inTurn(
         known,
         each ->
-            search
-                .refresh(each.launch.client(), each.containers, timeout())
-                .thenApply(found -> new Launched(each.launch, found)));
+            search.refresh(each.launch.client(), each.containers, timeout()).thenApply(each::with));
   }
 
   /** Removes the policies of some containers, and returns them. */
@@ -94,9 +152,10 @@ final class UnitLaunches {
   }
 
   /** Says why the next start may give a container a policy. */
-  CompletableFuture<List<String>> findGaps(List<Launched> all) {
-    return inTurn(all, each -> policies.findGap(each.launch, timeout()))
-        .thenApply(gaps -> gaps.stream().flatMap(Optional::stream).toList());
+  static List<String> findGaps(List<Launched> all) {
+    return all.stream()
+        .flatMap(each -> RestartPolicies.findGap(each.launch, each.mayHavePolicyInFile()).stream())
+        .toList();
   }
 
   /** Leaves time to act on a missing answer. */

@@ -72,6 +72,10 @@ final class UnitMonitorOperation extends UnitOperation {
           if (cause == null && dead.isPresent()) {
             finishWithExitCode(
                 OcfExitCode.GENERIC_ERROR, service.status().describe() + ", but " + dead.get());
+          } else if (cause != null && shared.containers().haveAllEnded(service)) {
+            finishWithExitCode(
+                OcfExitCode.GENERIC_ERROR,
+                service.status().describe() + ", but its engine is down, and no container runs");
           } else {
             handleRunningUnit(connection);
           }

@@ -60,7 +60,7 @@ final class UnitStartOperation extends UnitJobOperation {
   }
 
   private String describeUnprepared(Throwable cause) {
-    return "`%s` was not started, because its containers could not be created without a restart policy: %s"
+    return "`%s` was not started, because its containers could not be created without a restart policy (set `restart: \"no\"` to skip that step): %s"
         .formatted(unit, SystemdConnection.errorMessage(cause));
   }
 

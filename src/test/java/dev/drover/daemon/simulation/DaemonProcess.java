@@ -234,7 +234,9 @@ public final class DaemonProcess implements DaemonEnvironment {
 
   @Override
   public @Nullable AutostartFinder autostartFinder() {
-    return cluster.scripts == null ? null : cluster.scripts.autostartFinder();
+    return cluster.scripts == null
+        ? machine.units.autostartFinder
+        : cluster.scripts.autostartFinder();
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.drover.daemon.simulation;
 
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.ResourceAgent.RunningCall;
+import dev.drover.executor.local.AutostartFinder;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.InstanceName;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What systemd does on one machine apart from Drover's operations: it starts a service for someone
@@ -22,6 +24,9 @@ public final class SimulatedUnits {
 
   /** Why guards cannot be written; empty if they can. */
   public Optional<String> guardFailure = Optional.empty();
+
+  /** Describes the units to the next daemon of this machine; null if nothing does. */
+  public @Nullable AutostartFinder autostartFinder;
 
   private final SimulatedCluster cluster;
   private final SimulatedMachine machine;

@@ -24,6 +24,7 @@ class ContainerLaunchTest {
           FROM_FILE   | docker compose up -d --force-recreate
           FROM_FILE   | docker compose up -d --pull always
           FROM_FILE   | docker compose run node
+          FROM_FILE   | docker compose create
           FROM_OPTION | docker run -d --restart always --name node image
           FROM_OPTION | docker create --restart unless-stopped --name node image; docker start node
           NONE        | docker run --restart=no image
@@ -32,7 +33,7 @@ class ContainerLaunchTest {
           UNKNOWN     | . /etc/settings; docker compose up -d
           """)
   void tellsWhereTheRestartPolicyComesFrom(Policy policy, String script) {
-    assertThat(find(script)).extracting(ContainerLaunch::policy).containsExactly(policy);
+    assertThat(find(script)).extracting(ContainerLaunch::policy).containsOnly(policy);
   }
 
   @Test

@@ -146,7 +146,9 @@ class GuardedContainersTest {
     install(name, "ExecStart=" + script);
     assertThat(guard(name + ".service")).isEmpty();
 
-    Files.writeString(script, "#!/bin/sh\n# That's all.\ndocker compose \\\n  up -d\n");
+    Path inner = directory.resolve("inner");
+    Files.writeString(script, "#!/bin/sh\nexec " + inner);
+    Files.writeString(inner, "#!/bin/sh\n# That's all.\ndocker compose \\\n  up -d\n");
     assertThat(guard(name + ".service")).contains("cannot tell which containers");
   }
 
@@ -166,6 +168,50 @@ class GuardedContainersTest {
     install(name, UP + " node", "[Unit]", "Requires=NAME-file.service", "After=NAME-file.service");
 
     assertThat(run(Task.START)).isEqualTo(OK);
+  }
+
+  @Test
+  void otherServicesOfTheFileKeepTheirPolicyUnlessTheUnitNeedsThem() throws Exception {
+    install(name, UP + " side");
+    shell("cd /run/NAME; docker-compose up --no-start node");
+    assertThat(guard(name + ".service")).isEmpty();
+    assertThat(shell(POLICY)).isEqualTo("always");
+
+    shell("sed -i 's/side: {/&depends_on: [node], /' /run/NAME/docker-compose.yml");
+    assertThat(guard(name + ".service")).isEmpty();
+    assertThat(shell(POLICY)).isEqualTo("no");
+  }
+
+  @Test
+  void missingFilesOfAStoppedUnitAreADangerOnlyWhileAContainerHasAPolicy() throws Exception {
+    install(name, "EnvironmentFile=/run/NAME/missing", UP);
+    shell("cd /run/NAME; docker-compose up --no-start node; rm docker-compose.yml");
+    assertThat(guard(name + ".service")).contains("may start at boot");
+
+    shell("docker update --restart=no NAME");
+    assertThat(guard(name + ".service")).isEmpty();
+  }
+
+  @Test
+  void fileWithoutAPolicyIsLeftToTheUnit() throws Exception {
+    install(name, "ExecStartPre=/bin/mkdir data", UP + " side");
+    shell(
+        "sed -i 's|side: {|&volumes: [{type: bind, source: ./data, target: /d}], |' /run/NAME/*.yml");
+
+    assertThat(run(Task.START)).isEqualTo(OK);
+  }
+
+  @Test
+  void containersThatEndWithTheirEngineAreNoticed() throws Exception {
+    install(name, UP + " node");
+    assertThat(run(Task.START)).isEqualTo(OK);
+    assertThat(run(Task.MONITOR)).isEqualTo(OK);
+    try {
+      shell("systemctl stop docker.socket docker");
+      assertThat(run(Task.MONITOR).reason()).contains("its engine is down");
+    } finally {
+      shell("systemctl start docker");
+    }
   }
 
   private void install(String unit, String... lines) throws Exception {

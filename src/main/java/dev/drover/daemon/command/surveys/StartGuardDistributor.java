@@ -4,18 +4,23 @@ import dev.drover.controller.EventLine;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.executor.UnitName;
+import dev.drover.executor.systemd.UnitDefinitions;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.GuardedUnits;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MemberRequest.DescribeUnits;
 import dev.drover.protocol.MemberRequest.GuardUnits;
 import dev.drover.protocol.ResponseData;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -111,6 +116,12 @@ public final class StartGuardDistributor {
     if (request.units().isEmpty() && (response.succeeded() || isOlder)) {
       setFlag(leader, node, NodeFlag.HAS_START_GUARDS, null);
       setFlag(leader, node, NodeFlag.START_GUARD_FAILURE, null);
+    } else if (response.succeeded()
+        && dependencies
+            .messaging()
+            .protocolVersions()
+            .hasReportedOlder(node, Capability.CONTAINER_GUARD)) {
+      askForContainers(node, request);
     } else if (response.succeeded()) {
       setFlag(leader, node, NodeFlag.START_GUARD_FAILURE, null);
     } else if (isOlder) {
@@ -121,6 +132,32 @@ public final class StartGuardDistributor {
       if (response.exitCode() != CommandResponse.UNAVAILABLE) {
         recordFailure(leader, node, response.text());
       }
+    }
+  }
+
+  /** Release 0.6.0 reports its guards as complete, although they do not cover containers. */
+  private void askForContainers(String node, Request request) {
+    List<String> names =
+        request.units().values().stream().map(agent -> UnitName.complete(agent.type())).toList();
+    dependencies
+        .messaging()
+        .pendingRequests()
+        .send(
+            node,
+            new DescribeUnits(node, names).sentFor(context.node()),
+            response -> unitsDescribed(node, request, response));
+  }
+
+  private void unitsDescribed(String node, Request request, CommandResponse response) {
+    ActiveLeader leader = dependencies.leadershipManager().activeLeader();
+    if (leader == null || !request.equals(latestRequests.get(node)) || !response.succeeded()) {
+      return;
+    }
+    if (new UnitDefinitions(response.text()).callContainerEngine()) {
+      recordFailure(
+          leader, node, "its release lets an engine start a unit's containers at boot; upgrade it");
+    } else {
+      setFlag(leader, node, NodeFlag.START_GUARD_FAILURE, null);
     }
   }
 

@@ -4,17 +4,24 @@ import static dev.drover.daemon.simulation.Setup.Feature.GUARDED_UNIT;
 import static dev.drover.daemon.simulation.Setup.Feature.UNIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.ClusterFile;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
+import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.SimulatedServices;
+import dev.drover.executor.local.AutostartFinder;
+import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.levels.TestLevel;
+import dev.drover.protocol.Capability;
+import dev.drover.protocol.ClusterMessage;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a running cluster does and says when something else starts one of its units. */
@@ -195,6 +202,35 @@ class ForeignStartTest {
 
       cluster.awaitStatus("Nothing is wrong");
       assertThat(isGuarded(cluster, "n2")).isTrue();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/usr/bin/docker-compose up -d, true", "/usr/bin/web, false"})
+  void olderNodeIsReportedIfItsGuardedUnitStartsContainers(String command, boolean isReported) {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3, UNIT)) {
+      String unit =
+          "Names=web.service\nExecStart={ argv[]=%s ; ignore_errors=no }".formatted(command);
+      SimulatedMachine older = cluster.machine(cluster.awaitFollower());
+      older.units.autostartFinder =
+          new AutostartFinder(
+              (program, whenEnded) -> {
+                whenEnded.accept(
+                    new ProgramResult(ProgramResult.EndKind.EXITED, 0, unit, "", Duration.ZERO));
+                return () -> {};
+              });
+      cluster.restart(older.name);
+      cluster.runFor(Duration.ofSeconds(20));
+      ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
+      ClusterMessage report =
+          new ClusterMessage.NodeReportMessage(
+              older.member().orElseThrow().nodeWorker().createReport(),
+              Capability.CONTAINER_GUARD.version() - 1);
+      leader.loop().execute(() -> leader.messageReceived(older.identity, null, report));
+
+      configure(cluster, "x-drover-refuse-foreign-starts=true");
+
+      assertThat(cluster.events().contains("containers at boot; upgrade it")).isEqualTo(isReported);
     }
   }
 }

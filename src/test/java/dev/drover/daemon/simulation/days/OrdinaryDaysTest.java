@@ -34,9 +34,13 @@ class OrdinaryDaysTest {
   /** Scenarios interrupt the transitions of this file. It is no example for operators. */
   private static final String FIXTURE = "scenarios/interruptions/cluster.yaml";
 
-  /** These differ little from POSTGRESQL and VALIDATOR_PAIR, so they run only each night. */
+  /** These differ little from other databases and validators, so they run only each night. */
   private static final Set<ShippedCluster> VARIANTS =
-      Set.of(ShippedCluster.REDIS, ShippedCluster.MARIADB, ShippedCluster.HANDOVER);
+      Set.of(
+          ShippedCluster.REDIS,
+          ShippedCluster.MARIADB,
+          ShippedCluster.HANDOVER,
+          ShippedCluster.README);
 
   static Stream<ShippedCluster> clusters() {
     return Stream.of(ShippedCluster.values())

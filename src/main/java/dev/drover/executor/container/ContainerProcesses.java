@@ -1,0 +1,26 @@
+package dev.drover.executor.container;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** Looks for containers without asking their engine. */
+public final class ContainerProcesses {
+  /**
+   * The programs that are parents of containers, by engine. The program {@code docker} may be a
+   * wrapper of podman.
+   */
+  private static final Map<String, List<String>> PARENT_PROGRAMS =
+      Map.of("docker", List.of("containerd-shim", "conmon"), "podman", List.of("conmon"));
+
+  private ContainerProcesses() {}
+
+  /** Checks whether any container of an engine has a process on this machine. */
+  public static boolean exist(String runtime) {
+    List<String> parentPrograms = PARENT_PROGRAMS.getOrDefault(runtime, List.of(runtime));
+    return ProcessHandle.allProcesses()
+        .flatMap(process -> process.info().command().stream())
+        .map(command -> Path.of(command).getFileName().toString())
+        .anyMatch(program -> parentPrograms.stream().anyMatch(program::startsWith));
+  }
+}
