@@ -99,7 +99,7 @@ final class ContainerGuardOperation extends UnitOperation {
 
   private void reportRunning(List<Launched> all, UnitStatus before, UnitStatus after) {
     boolean isStopped = before.isInactive() && after.isInactive();
-    // An earlier launch may start a dependency that is meant to outlast the unit.
+    // An earlier launch may start a dependency that should outlast the unit.
     all.stream()
         .skip(isStopped ? Math.max(0, all.size() - 1) : 0)
         .flatMap(ContainerGuardOperation::selectRunning)
