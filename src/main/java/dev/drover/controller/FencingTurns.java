@@ -28,6 +28,9 @@ import java.util.List;
  *
  * <p>This is no rule, because it must hold whichever rules each member has.
  *
+ * <p>The turns separate the first attempts. If these fail on both members, the pauses before their
+ * retries can bring the turns together.
+ *
  * @param delay {@code priority-fencing-delay}, in whole seconds as the rules apply it
  * @param offset zero without a delay
  */

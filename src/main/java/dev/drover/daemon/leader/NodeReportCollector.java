@@ -77,7 +77,8 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
 
   /**
    * Expects reports of configured nodes that have never reported, because they may be booting. A
-   * guest node boots only after a decision.
+   * guest node boots only after a decision. A new node timeout does not change a wait that has
+   * begun.
    */
   void expectNewNodes() {
     ClusterState state = leader.state();
@@ -98,7 +99,10 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
     scheduleCheck();
   }
 
-  /** Declares a node lost. The only voter first checks whether it is cut off itself. */
+  /**
+   * Declares a node lost. The only voter first checks whether it is cut off itself. Without {@code
+   * reach} it cannot tell, and takes over.
+   */
   private void giveUp(String node) {
     if (!leader.takesOverUnchecked()
         || !isOnline(node)

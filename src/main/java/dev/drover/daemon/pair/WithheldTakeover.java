@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * Removes {@link NodeFlag#TAKEOVER_WITHHELD} once the leader has a network again, and the other
  * member has had the time to reconnect. The flag stays if the configuration permits no takeover. On
  * the event loop only.
+ *
+ * <p>While the flag is set, the leader may still stop a service that is ordered after one on the
+ * lost member.
  */
 final class WithheldTakeover {
   private final NodeContext context;

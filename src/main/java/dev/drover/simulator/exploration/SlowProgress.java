@@ -58,6 +58,7 @@ final class SlowProgress {
   private static List<ScenarioEvent> slowHeight(ActiveCheck slow, List<ActiveCheck> sameSource) {
     int rise = (int) Duration.ofMinutes(2).dividedBy(slow.check().advancesWithin()) + 1;
     if (rise >= CheckFaults.RISE_PER_MINUTE) {
+      // A height that must advance within 4 s would stall at any slower rate, so no lag is tried.
       return List.of();
     }
     BigDecimal value = CheckFaults.valueOf(slow);
