@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes a YAML text, and keeps everything else: comments, order, quotes and indentation. SnakeYAML
- * would not preserve that layout.
+ * Changes a YAML text, and keeps everything else: comments, order, quotes and indentation.
+ * SnakeYAML would not preserve that layout.
  *
  * <p>A change is a function from the old tree to the new one. Nodes that both trees share keep
  * their text, also at another place. The new text is parsed again and must give the new tree.
