@@ -34,6 +34,7 @@ resources:
       block: {http: http://127.0.0.1:9000/api/v3, block-time: icon, interval: 5s, advances-within: 30s, max-behind: 3min}
   - primitive: follower
     agent: systemd:follower
+    options: {x-drover-refuse-foreign-starts: true}
     operations: {monitor: 10s, start: {timeout: 100s}, stop: {timeout: 100s}}
     checks:
       block: {http: http://127.0.0.1:9000/api/v3, block-time: icon, interval: 5s, advances-within: 30s}

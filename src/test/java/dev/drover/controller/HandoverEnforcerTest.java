@@ -327,25 +327,25 @@ class HandoverEnforcerTest {
   }
 
   @Test
-void machineThatReplacesTheLastSignerUnderItsNameWaitsForABlock() {
- setStandby("node2", true);
- setStandby("node1", true);
- StatusDraft status = new StatusDraft(fixture.replicatedState);
- status.removeNode("node1");
- fixture = new ControllerFixture(status.toState(), new LeaderToken(1, 2, 0));
- fixture.now = at(200);
+  void machineThatReplacesTheLastSignerUnderItsNameWaitsForABlock() {
+    setStandby("node2", true);
+    setStandby("node1", true);
+    StatusDraft status = new StatusDraft(fixture.replicatedState);
+    status.removeNode("node1");
+    fixture = new ControllerFixture(status.toState(), new LeaderToken(1, 2, 0));
+    fixture.now = at(200);
 
- startDaemon("node1", "new-daemon", "new-machine");
- fixture.controller.start(fixture.now);
+    startDaemon("node1", "new-daemon", "new-machine");
+    fixture.controller.start(fixture.now);
 
- fixture.finishOperationsExcept("start peer node1");
- assertThat(fixture.pendingOperationNames()).isEmpty();
- reportAt(206, "node1", 206);
- fixture.finishOperationsExcept("start peer node1");
- assertThat(fixture.pendingOperationNames()).contains("start peer node1");
-}
+    fixture.finishOperationsExcept("start peer node1");
+    assertThat(fixture.pendingOperationNames()).isEmpty();
+    reportAt(206, "node1", 206);
+    fixture.finishOperationsExcept("start peer node1");
+    assertThat(fixture.pendingOperationNames()).contains("start peer node1");
+  }
 
-private static Configuration edited(UnaryOperator<String> edit) throws Exception {
+  private static Configuration edited(UnaryOperator<String> edit) throws Exception {
     String file = Files.readString(Path.of("scenarios/handover/cluster.yaml"));
     return ClusterFileReader.read(edit.apply(file), "c.yaml").configuration();
   }

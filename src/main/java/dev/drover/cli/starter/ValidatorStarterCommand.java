@@ -76,9 +76,8 @@ abstract class ValidatorStarterCommand extends StarterCommand {
     roles.add("--unit", unitName, "");
     roles.add("--follower-unit", followerName, "follower-");
     keyOptions.addTo(values, keyFormat);
-List<String> preparations = new ArrayList<>();
-    preparations.add(
-        keyOptions.describePreparation());
+    List<String> preparations = new ArrayList<>();
+    preparations.add(keyOptions.describePreparation());
     preparations.addAll(roles.describePreparations());
     if (address != null) {
       FloatingAddress.parse(address).addTo(values);
