@@ -8,6 +8,7 @@ import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
 import dev.drover.state.PlannedOperation;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +43,7 @@ public record KeyRespondent(
       KeyEndpoint endpoint, String name, ClusterController controller) {
 
     NodeState node = NodeStateUpdates.findNode(controller.state(), name);
-    if (node == null || !node.belongsToCluster() || hasRemovedResource(node, controller)) {
+    if (node == null || !node.belongsToCluster()) {
       return Optional.empty();
     }
     SignerConfig signer = endpoint.signer();
@@ -51,6 +52,10 @@ public record KeyRespondent(
       clients.add(signer.resource());
     }
     List<Claim> claims = node.claims(clients::contains);
+    if (hasRemovedResource(node, controller)
+        && clients.stream().anyMatch(node::isNewSinceRemoval)) {
+      return Optional.empty();
+    }
     if (claims.size() > 1
         || !clients.stream().allMatch(client -> isSteady(client, node, controller))) {
       return Optional.empty();
@@ -62,6 +67,19 @@ public record KeyRespondent(
             clients.stream().anyMatch(node::isUnmanaged),
             node.get(NodeFlag.DAEMON_START_ID, ""),
             clients.stream().flatMap(client -> historiesOf(client, node).stream()).toList()));
+  }
+
+  /** Whether this is a follower whose stop has begun, while the signer has had no operation. */
+  boolean isStoppingFollower(KeyEndpoint endpoint, String name, ClusterController controller) {
+    NodeState node = NodeStateUpdates.findNode(controller.state(), name);
+    return kind == Kind.FOLLOWER
+        && node != null
+        && daemonStartId.equals(node.get(NodeFlag.DAEMON_START_ID))
+        && (!endpoint.mayReachSigner()
+            || histories.containsAll(historiesOf(endpoint.signer().resource(), node)))
+        && historiesOf(resource, node).stream()
+            .flatMap(history -> history.operations().stream())
+            .anyMatch(operation -> operation.runningTask() == Task.STOP);
   }
 
   /** A removed resource may be the signer under its former name. */

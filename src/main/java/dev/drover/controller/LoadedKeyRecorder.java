@@ -35,12 +35,18 @@ public final class LoadedKeyRecorder {
    * @param address what the client has reported; empty if it has not answered
    */
   public void record(KeyRespondent asked, String address) {
-    if (!KeyRespondent.find(endpoint, node, controller).equals(Optional.of(asked))) {
+    if (!KeyRespondent.find(endpoint, node, controller).equals(Optional.of(asked))
+        && !asked.isStoppingFollower(endpoint, node, controller)) {
       return;
     }
     boolean isSigner = asked.kind() == KeyRespondent.Kind.SIGNER;
     boolean hasKey = address.equalsIgnoreCase(endpoint.signer().key().address());
     mark(NodeFlag.WRONG_KEYS, isSigner && !hasKey && endpoint.format().isAddress(address));
+    mark(
+        NodeFlag.UNREPORTED_KEYS,
+        asked.kind() != KeyRespondent.Kind.NOTHING
+            && reportsBlocks()
+            && !endpoint.format().isAddress(address));
     mark(NodeFlag.UNMANAGED_KEYS, !isSigner && hasKey && asked.isUnmanaged());
     if (isSigner || !hasKey || asked.isUnmanaged()) {
       return;
@@ -62,10 +68,18 @@ public final class LoadedKeyRecorder {
    * Whether the rules do not stop a follower that was detected, as under a policy that holds it.
    */
   private boolean isLeftRunning(String follower) {
-    return controller.isSettled()
-        && findConflict(SignerConflict.Kind.FOLLOWER_KEY, follower)
-            .filter(conflict -> now.toEpochMilli() - conflict.time() > STOP_GRACE.toMillis())
-            .isPresent();
+    return findConflict(SignerConflict.Kind.FOLLOWER_KEY, follower)
+        .filter(conflict -> now.toEpochMilli() - conflict.time() > STOP_GRACE.toMillis())
+        .isPresent();
+  }
+
+  private boolean reportsBlocks() {
+    return controller
+        .state()
+        .status()
+        .findNode(node)
+        .filter(host -> host.attributes().containsKey(endpoint.signer().attribute()))
+        .isPresent();
   }
 
   private void detect(SignerConflict.Kind kind, String resource, String event) {

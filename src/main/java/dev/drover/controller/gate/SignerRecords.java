@@ -1,17 +1,20 @@
 package dev.drover.controller.gate;
 
 import dev.drover.model.Role;
+import dev.drover.model.config.KeyEndpoint;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.SignerConfig;
 import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NameList;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.status.SignerConflict;
 import dev.drover.model.status.SignerRecord;
 import dev.drover.model.status.SignerRecord.Presence;
+import dev.drover.model.task.Task;
 import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.List;
@@ -167,10 +170,24 @@ public final class SignerRecords {
    * too.
    */
   private static Set<String> findCopiesOfKey(SignerConfig signer, ClusterState state) {
-    return SignerConflict.allIn(state.status().memory()).stream()
-        .filter(conflict -> isCopyOfKey(conflict, signer, state))
-        .map(conflict -> conflict.node() + "/" + conflict.resource())
-        .collect(Collectors.toSet());
+    Stream<String> detected =
+        SignerConflict.allIn(state.status().memory()).stream()
+            .filter(conflict -> isCopyOfKey(conflict, signer, state))
+            .map(conflict -> conflict.node() + "/" + conflict.resource());
+    Stream<String> unmanaged =
+        state.status().nodes().stream()
+            .filter(node -> hasUnmanagedKey(signer, node, state))
+            .map(node -> node.name() + "/" + signer.resource());
+    return Stream.concat(detected, unmanaged).collect(Collectors.toSet());
+  }
+
+  private static boolean hasUnmanagedKey(SignerConfig signer, NodeState node, ClusterState state) {
+    NameList marked = node.get(NodeFlag.UNMANAGED_KEYS);
+    return marked != null
+        && (node.belongsToCluster() || node.wasLost())
+        && KeyEndpoint.in(state.configuration()).stream()
+            .anyMatch(
+                endpoint -> endpoint.signer().equals(signer) && marked.contains(endpoint.name()));
   }
 
   private static boolean isCopyOfKey(
@@ -197,7 +214,12 @@ public final class SignerRecords {
                 node ->
                     Stream.concat(signingClaims(signer, node), formerClaims(signer, node, state)))
             .toList();
-    if (claims.stream().anyMatch(claim -> claim.isPromoted() || claim.evidence().isObserved())) {
+    if (claims.stream().anyMatch(claim -> claim.isPromoted() || claim.evidence().isObserved())
+        || state
+            .status()
+            .findNode(name)
+            .filter(node -> isDemotionUnfinished(signer, node, earlier))
+            .isPresent()) {
       return Presence.CLAIMED;
     }
     if (claims.stream().anyMatch(claim -> claim.evidence().isManual())
@@ -208,6 +230,22 @@ public final class SignerRecords {
       return earlier == null ? Presence.SUSPECTED : earlier;
     }
     return earlier == Presence.UNACCOUNTED && !isAccounted(name, state) ? earlier : null;
+  }
+
+  /**
+   * A sick signer may have denied its role to a monitor. It ends only with its demotion or stop.
+   */
+  private static boolean isDemotionUnfinished(
+      SignerConfig signer, NodeState node, @Nullable Presence earlier) {
+    Claim claim = node.findClaim(signer.resource());
+    if (signer.role() != Role.PROMOTED || claim == null) {
+      return false;
+    }
+    boolean isDemoting =
+        node.findHistory(signer.resource()).stream()
+            .flatMap(history -> history.operations().stream())
+            .anyMatch(operation -> operation.runningTask() == Task.DEMOTE);
+    return isDemoting || (earlier == Presence.CLAIMED && claim.evidence() == Claim.Evidence.FAILED);
   }
 
   private static Stream<Claim> signingClaims(SignerConfig signer, NodeState node) {

@@ -66,6 +66,14 @@ final class KeyProblems extends ProblemSearch {
               .formatted(signer, node.name(), endpoint.signer().key().address()),
           RemedyKind.CORRECT_SIGNER_KEY.of(signer));
     }
+    if (node.get(NodeFlag.UNREPORTED_KEYS, NameList.NONE).contains(endpoint.name())) {
+      warning(
+          ProblemId.PROTECTION_ABSENT,
+          signer,
+          "The client on %s does not report its key, so a second client with the key of %s would go unnoticed there"
+              .formatted(node.name(), signer),
+          RemedyKind.EXPOSE_LOADED_KEY.of());
+    }
     if (node.get(NodeFlag.UNMANAGED_KEYS, NameList.NONE).contains(endpoint.name())) {
       error(
           ProblemId.OTHER_SIGNER,

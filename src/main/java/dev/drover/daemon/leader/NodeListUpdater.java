@@ -1,5 +1,6 @@
 package dev.drover.daemon.leader;
 
+import dev.drover.controller.gate.SignerRecords;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.membership.OpenLog;
@@ -24,6 +25,7 @@ import dev.drover.transport.peer.NodeList.Change;
 import dev.drover.transport.peer.NodeList.Phase;
 import dev.drover.transport.peer.PeerRole;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -203,6 +205,11 @@ public final class NodeListUpdater {
         .anyMatch(fencing -> fencing.target().equals(node))) {
       return Step.waitFor("the end of its fencing", Remedy.NONE);
     }
+    if (isTrustedWithSignatures(node)) {
+      // Whatever gets the name lacks the node's record of signatures, even under the same boot id.
+      return new Step(
+          "its next step to be committed", Remedy.NONE, () -> recordReboot(leader, node));
+    }
     NodeList.NewNode successor = change.successor();
     String event = node + " was removed from the cluster";
     return successor == null
@@ -226,6 +233,18 @@ public final class NodeListUpdater {
             requestVoteRemoval(replica, node);
           }
         });
+  }
+
+  private boolean isTrustedWithSignatures(String node) {
+    return replicatedState.current().state().status().memory().signerRecords().values().stream()
+        .anyMatch(record -> record.mayHaveSigned(node) && !record.hasRebooted(node));
+  }
+
+  private void recordReboot(ActiveLeader leader, String node) {
+    Instant now = context.clock().instant();
+    leader
+        .clusterController()
+        .changeStatus(status -> SignerRecords.recordReboot(status, node, now), List.of(), now);
   }
 
   private boolean mayRemoveVote(RaftReplica replica, String node) {

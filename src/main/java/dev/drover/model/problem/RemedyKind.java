@@ -34,6 +34,9 @@ public enum RemedyKind {
       "make sure that %1$s has stopped, fix the cause, and then clean up its failures",
       "drover resource cleanup %1$s"),
   STOP_OTHER_SIGNER("find and stop the other signer first", "drover resource cleanup %1$s"),
+  EXPOSE_LOADED_KEY(
+      "let the server of the block-time check answer /admin/system on ICON, or /status on CometBFT",
+      ""),
   KEEP_ONE_SIGNER("make sure that only one client runs with the validator's key", ""),
   REPLACE_FOLLOWER_KEY(
       "first fix %1$s on every node: it needs a key of its own", "drover resource cleanup %1$s"),

@@ -153,6 +153,9 @@ public record NodeFlag<T>(
   /** The flag with the endpoints at which a key answers without its signer during a maintenance. */
   public static final NodeFlag<NameList> UNMANAGED_KEYS = names("unmanaged-keys");
 
+  /** The flag with the endpoints at which a client has reported blocks, but reports no key. */
+  public static final NodeFlag<NameList> UNREPORTED_KEYS = names("unreported-keys");
+
   /** The flag with the faults that the node's examinations have found. */
   public static final NodeFlag<List<ExaminationFault>> FAILED_EXAMINATIONS =
       new NodeFlag<>("failed-examinations", ExaminationFault::parse, ExaminationFault::toFlag);

@@ -73,6 +73,11 @@ public record SignerRecord(
         .reduce(unknownUntil, Math::max);
   }
 
+  /** Whether the signer may have signed on a node since the owner has taken it over. */
+  public boolean mayHaveSigned(String node) {
+    return node.equals(owner) || presences.containsKey(node) || ends.containsKey(node);
+  }
+
   /** Whether a node has rebooted after the signer may have signed there. */
   public boolean hasRebooted(String node) {
     return reboots != null && reboots.containsKey(node);
@@ -135,7 +140,7 @@ public record SignerRecord(
 
   /** Returns the record after a node has rebooted, which matters only if it may have signed. */
   public SignerRecord withReboot(String node, long time) {
-    if (!node.equals(owner) && !presences.containsKey(node) && !ends.containsKey(node)) {
+    if (!mayHaveSigned(node)) {
       return this;
     }
     Map<String, Long> all = new TreeMap<>(Objects.requireNonNullElse(reboots, Map.of()));

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Has each node ask its blockchain client which key it has loaded, while this member leads. A
@@ -101,11 +102,22 @@ public final class LoadedKeyPoller {
                 .sentFor(context.node()),
             response -> {
               // The other half of the interval is left for the answer, the decision and the stop.
-              Instant due = sentAt.plus(check.interval().dividedBy(2));
+              Duration pause = check.interval().dividedBy(2);
+              Optional<CheckTrial> answer = JsonResponse.read(response, CheckTrial.class);
+              boolean isUrgent =
+                  answer.map(CheckTrial::value).isEmpty()
+                      && precedesSigner(leader, target, respondent);
+              Instant due = isUrgent ? sentAt : sentAt.plus(pause);
               latestRequests.replace(target, unanswered, new Request(respondent, due));
-              JsonResponse.read(response, CheckTrial.class)
-                  .ifPresent(trial -> answerReceived(leader, target, respondent, trial));
+              answer.ifPresent(trial -> answerReceived(leader, target, respondent, trial));
             });
+  }
+
+  /** Such a follower is stopped at its first new block, and must have answered by then. */
+  private static boolean precedesSigner(
+      ActiveLeader leader, Target target, KeyRespondent respondent) {
+    return respondent.kind() == KeyRespondent.Kind.FOLLOWER
+        && leader.handoverWaits().stream().anyMatch(wait -> wait.node().equals(target.node()));
   }
 
   private void answerReceived(

@@ -15,7 +15,11 @@ import dev.drover.model.fact.ClusterProblem;
 import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest;
 import dev.drover.rules.source.StoredRules;
+import dev.drover.transport.peer.Address;
+import dev.drover.transport.peer.NodeList;
+import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -204,6 +208,30 @@ class HandoverInClusterTest {
       assertThat(cluster.countCalls("start peer")).isOne();
       resume.run();
       cluster.awaitRunning("peer", "node1");
+    }
+  }
+
+  @Test
+  void replacedNodeHasNotSignedLastEvenBeforeItsSuccessorReportsABoot() {
+    try (ScriptedCluster cluster = start()) {
+      cluster.begin(Step.Kind.HALT_CHAIN, "node1");
+      cluster.cutPower("node1");
+      cluster.runFor(Duration.ofSeconds(100));
+      var member =
+          new SiteConfiguration.Member(
+              "node1",
+              List.of(new Address("192.0.2.77", 7800)),
+              new Address("192.0.2.77", 7801),
+              false);
+      OperatorRequest.Encoded request =
+          new OperatorRequest.ChangeNodes(
+                  "node1", new NodeList.NewNode("node1", member, 1), true, true)
+              .encode();
+
+      cluster.succeed(request.verb(), request.arguments().values());
+
+      cluster.awaitLog("node1 was removed from the cluster");
+      assertThat(status(cluster)).contains("node1 signed last, but may have lost");
     }
   }
 

@@ -38,6 +38,11 @@ class SignerVotesTest {
   }
 
   @Test
+  void signerThatDeniesItsRoleEndsOnlyWithItsDemotionOrStop() {
+    assertThat(StoryGenerator.generate(70259, Set.of(Mix.SIGNER)).run(line -> {})).isEmpty();
+  }
+
+  @Test
   void signingThatNeverResumesIsAViolation() {
     assertThat(run("role-commands", "any-faults", "40s standby pcmk1;40s standby pcmk2"))
         .contains(Guarantee.SIGNING_RESUMES);

@@ -154,6 +154,35 @@ class ValidatorKeyTest {
   }
 
   @Test
+  void keyThatHasAnsweredInMaintenanceMakesTheLastSignerWait() {
+    start(PAIR);
+    cluster.begin(Step.Kind.HALT_CHAIN, "pcmk1");
+    setAttribute("pcmk2", "maintenance", true);
+    clientOn("pcmk2").hasStrayClient = true;
+    setAttribute("pcmk1", "standby", true);
+    clientOn("pcmk2").hasStrayClient = false;
+    setAttribute("pcmk2", "maintenance", false);
+
+    setAttribute("pcmk1", "standby", false);
+
+    assertThat(signs("pcmk1")).isFalse();
+  }
+
+  @Test
+  void answerThatArrivesDuringTheStopOfTheFollowerCounts() {
+    start(PAIR);
+    cluster.machine("pcmk2").services.callTimes.put("stop ctzservice", Duration.ofSeconds(15));
+    clientOn("pcmk2").keyDelay = Duration.ofMillis(4900);
+    cluster.runFor(INTERVAL);
+    cluster.succeed("amend", Operator.nodeAttribute("pcmk2", "standby", "true"));
+    cluster.awaitCall("stop ctzservice pcmk2");
+
+    clientOn("pcmk2").followerHasKey = true;
+
+    cluster.awaitLog(DETECTION);
+  }
+
+  @Test
   void maintenanceOnlyReportsTheKey() {
     start(PAIR);
     setAttribute("pcmk2", "maintenance", true);
@@ -170,7 +199,7 @@ class ValidatorKeyTest {
   }
 
   @Test
-  void signerWithAnotherKeyIsOnlyAProblemAndNoAnswerIsNone() {
+  void signerWithAnotherKeyOrWithoutAnAnswerIsOnlyReported() {
     start(PAIR);
     clientOn("pcmk1").signerLacksKey = true;
     cluster.awaitProblem("peerservice on pcmk1 has loaded another key");
@@ -178,7 +207,7 @@ class ValidatorKeyTest {
     clientOn("pcmk1").isRefusing = true;
     cluster.runFor(INTERVAL);
 
-    assertThat(cluster.status()).doesNotContain("has loaded");
+    assertThat(cluster.status()).doesNotContain("has loaded").contains("does not report its key");
     assertThat(signs("pcmk1")).isTrue();
   }
 
