@@ -21,12 +21,10 @@ steps:
       - answers-again: node1
     then:
       - {runs: Peer, on: node1}
-  - step: both machines lose power
+  - step: both machines lose power, and return one after the other
     when:
       - loses-power: node1
       - loses-power: node2
-  - step: they return one after the other
-    when:
       - comes-up: node1
       - time-passes: 10s
       - comes-up: node2

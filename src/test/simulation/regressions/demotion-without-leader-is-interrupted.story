@@ -1,5 +1,5 @@
 # A demotion began without a leader, and its daemon was killed. The address then started on the demoted instance.
-seed 412492, members 4, workers 0, two-links, group, anti-colocation, promotable, watchdogs, slow-disks
+seed 412495, members 4, workers 0, two-links, group, anti-colocation, promotable, watchdogs, slow-disks
 60.1s shut-down leader for 3.4s
 60.4s on election partition subject n4 for 215s
 61s agent-hangs n2 monitor for 27.1s
