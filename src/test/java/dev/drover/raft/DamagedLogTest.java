@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens real Ratis on a log with a snapshot and several segments, after changing its files. */
-@ResourceLock(TestCluster.LOCK)
+@ResourceLock(TestCluster.SECOND_LOCK)
 @Tag(TestLevel.REAL)
 class DamagedLogTest {
   private static final List<String> ENTRIES =
