@@ -12,12 +12,14 @@ import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.SignerConflict;
 import dev.drover.model.status.SignerRecord;
 import dev.drover.model.status.SignerRecord.Presence;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import dev.drover.protocol.OperationAssignment;
 import dev.drover.state.PlannedOperation;
 import java.time.Instant;
 import java.util.HashSet;
@@ -155,6 +157,20 @@ final class HandoverEnforcer {
     return conflict.concernsOneInstance(configuration)
         ? conflict.node().equals(ClaimRecorder.activatedNode(operation))
         : enters(SignerConfig.roleOf(conflict.resource(), configuration), operation.entry().task());
+  }
+
+  /** Keeps a signer from signing on a machine that has rebooted, but has not reported that yet. */
+  PlannedAgentCall withRequiredBoot(PlannedOperation operation, PlannedAgentCall call) {
+    if (findActivatedSigner(operation) == null) {
+      return call;
+    }
+    return current
+        .state()
+        .status()
+        .findNode(operation.node())
+        .map(node -> node.get(NodeFlag.MACHINE_START_ID))
+        .map(boot -> call.withMeta(Map.of(OperationAssignment.REQUIRED_BOOT, boot)))
+        .orElse(call);
   }
 
   /** Returns a call with what its node needs to check the key file before a follower starts. */

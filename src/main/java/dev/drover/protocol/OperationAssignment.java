@@ -3,6 +3,7 @@ package dev.drover.protocol;
 import dev.drover.model.StoredName;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.state.PlannedOperation;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An operation that the leader assigns to a node.
@@ -18,6 +19,15 @@ public record OperationAssignment(
     long number,
     @StoredName("order") PlannedOperation operation,
     PlannedAgentCall call) {
+  /** The variable of a call with the only start of its machine in which it may run. */
+  public static final String REQUIRED_BOOT = "on_machine_start";
+
+  /** Whether the leader has permitted this without knowing of the machine's present start. */
+  public boolean isForOtherBoot(@Nullable String machineStartId) {
+    String required = call.meta().get(REQUIRED_BOOT);
+    return required != null && !required.equals(machineStartId);
+  }
+
   /** Returns the same assignment under a later token of the same leader. */
   public OperationAssignment withToken(LeaderToken newToken) {
     return new OperationAssignment(newToken, number, operation, call);

@@ -178,7 +178,8 @@ public final class NodeWorker implements AutoCloseable {
     } else if (message instanceof ClusterMessage.OperationAssignmentMessage assigned) {
       leaderContactCount++;
       // The leader asks for a report, and then repeats an ignored operation if it still needs it.
-      if (!executor.mayOverlookLocalChanges(assigned.assignment())
+      if (!assigned.assignment().isForOtherBoot(machineStartId)
+          && !executor.mayOverlookLocalChanges(assigned.assignment())
           && !executor.startOperation(assigned.assignment())) {
         operationRejected(sender, assigned.assignment());
       }

@@ -12,9 +12,12 @@ import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.task.Task;
 import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.OperationAssignment;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.transport.peer.Address;
@@ -286,5 +289,31 @@ class HandoverInClusterTest {
         .containsExactly("peer");
     assertThat(HandoverProblems.findMissingRules(FILE.configuration(), new StoredRules(Map.of())))
         .isEmpty();
+  }
+
+  @Test
+  void startThatWasPermittedBeforeARebootIsIgnoredAfterIt() {
+    try (ScriptedCluster cluster = start()) {
+      SimulatedMachine host = cluster.machine("node1");
+      cluster.begin(Step.Kind.HALT_CHAIN, "node1");
+      host.services.callTimes.put("start peer", Duration.ofSeconds(10));
+      host.services.kill("peer");
+      cluster.await("the peer restarts", () -> cluster.countCalls("start peer") == 2);
+      OperationAssignment start =
+          host.member().orElseThrow().nodeWorker().createReport().runningOperations().get(0);
+      assertThat(start.operation().entry().task()).isEqualTo(Task.START);
+      Runnable powerOn = cluster.cutPower("node1");
+      cluster.runFor(PAUSE);
+      powerOn.run();
+      cluster.runFor(Duration.ofSeconds(60));
+
+      ClusterMember member = host.member().orElseThrow();
+      ClusterMessage late =
+          new ClusterMessage.OperationAssignmentMessage(start.withToken(new LeaderToken(9, 9, 1)));
+      member.loop().execute(() -> member.nodeWorker().handleMessage("node2", late));
+      cluster.runFor(Duration.ofSeconds(2));
+
+      assertThat(cluster.countCalls("start peer")).isEqualTo(2);
+    }
   }
 }
