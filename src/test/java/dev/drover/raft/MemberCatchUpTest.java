@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests how a member receives the entries that it missed while it was stopped. */
-@ResourceLock(TestCluster.LOCK)
+@ResourceLock(TestCluster.SECOND_LOCK)
 @Tag(TestLevel.REAL)
 class MemberCatchUpTest {
   @TempDir Path root;

@@ -33,6 +33,9 @@ public class TestCluster implements AutoCloseable {
    */
   public static final String LOCK = "a cluster of members";
 
+  /** Some classes wait in the shorter queue of the daemons, so that all queues end together. */
+  static final String SECOND_LOCK = dev.drover.daemon.TestCluster.LOCK;
+
   private static final int MAX_NODES = 8;
   private static final String HOST_BEHIND_RELAY = "127.0.1.1";
 
