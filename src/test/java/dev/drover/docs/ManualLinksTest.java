@@ -20,7 +20,15 @@ class ManualLinksTest {
 
   /** Pages that only lead to their successor, for the sake of a link in a release. */
   private static final List<Path> FORWARDING_PAGES =
-      Stream.of("decisions", "handover", "keepalived", "starters")
+      Stream.of(
+              "decisions",
+              "galera",
+              "handover",
+              "keepalived",
+              "mariadb",
+              "postgresql-paf",
+              "redis",
+              "starters")
           .map(name -> Path.of("docs", name + ".md"))
           .toList();
 
@@ -32,11 +40,15 @@ class ManualLinksTest {
           "disaster-recovery.md",
           "drbd.md",
           "ethereum.md",
+          "galera.md",
           "handover.md",
           "install.md",
           "keepalived.md",
+          "mariadb.md",
           "monitoring.md",
+          "postgresql-paf.md",
           "postgresql.md",
+          "redis.md",
           "reference/rule-language.md#former-names",
           "reference/rule-language.md#tasks",
           "starters.md",

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The cluster must have recorded that the node uses leases. So a node that is lost before its
  * first lease cannot be fenced in this way. The wait of a last level begins when the earlier levels
- * have failed.
+ * have failed. A new leader tries those levels again first.
  */
 final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
   /** Port: receives the result of a fencing. */

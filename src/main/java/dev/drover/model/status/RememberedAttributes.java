@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param values by the name of the attribute
  */
 public record RememberedAttributes(Map<String, Value> values) {
-  /** The number of attributes that are kept of each node. */
+  /**
+   * The number of attributes that are kept of each node. A further one replaces the erased
+   * attribute with the oldest value, and is not kept if none is erased.
+   */
   public static final int MAX_COUNT = 64;
 
   /** The maximum length of a name and of a value; longer attributes are not kept. */
