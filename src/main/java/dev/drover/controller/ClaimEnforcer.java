@@ -148,6 +148,10 @@ public final class ClaimEnforcer {
     if (holders.isEmpty() && handovers.permits(operation, ownServices, now)) {
       return true;
     }
+    if (holders.isEmpty() && operationTracker.isActivating(operation.instance())) {
+      // A plan repeats a start that is still running. That one had passed the handover.
+      return false;
+    }
     String resource = operation.entry().resource();
     refusals.put(
         operation.instance(),

@@ -121,6 +121,22 @@ class ValidatorKeyTest {
   }
 
   @Test
+  void detectionDuringTheStartOfTheSignerIsNoRefusalOfThatStart() {
+    start(PAIR);
+    clientOn("pcmk1").followerHasKey = true;
+    cluster.machine("pcmk2").services.callTimes.put("start peerservice", Duration.ofSeconds(15));
+
+    cluster.begin(Step.Kind.SWITCHOVER, "pcmk2", "Peer");
+    cluster.awaitProblem("It stays stopped");
+
+    assertThat(cluster.status()).doesNotContain("safety gate");
+    cluster.awaitLog("peerservice on pcmk2: monitor succeeded");
+    cluster.runFor(PAUSE);
+    assertThat(signs("pcmk2")).isTrue();
+    assertThat(cluster.log()).doesNotContain("safety gate");
+  }
+
+  @Test
   void cleanupBeforeTheFollowerHasStoppedEndsNothing() {
     start(PAIR);
     cluster.machine("pcmk2").services.callTimes.put("stop ctzservice", Duration.ofSeconds(15));
