@@ -2,6 +2,7 @@ package dev.drover.controller;
 
 import dev.drover.controller.OperationTracker.PendingOperation;
 import dev.drover.controller.gate.LostChanges;
+import dev.drover.controller.transition.FormerSettingsRecorder;
 import dev.drover.controller.transition.FormerStopOrder;
 import dev.drover.controller.transition.MigrationTargets;
 import dev.drover.controller.transition.NotificationRecorder;
@@ -238,6 +239,7 @@ public final class ClusterController {
   private void recordOutgoingConfiguration(Configuration next, Instant now) {
     try {
       claims.prepareRemovals(next, now);
+      current.set(FormerSettingsRecorder.record(state(), next, now));
       current.set(
           FormerStopOrder.record(state(), next, () -> transitionPlanner.plan(state(), now)));
       if ((!planning.isPlanning() || planning.needsPlan())

@@ -4,6 +4,7 @@ import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.transition.FormerStopOrder;
 import dev.drover.model.SessionState;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.FormerSettings;
 import dev.drover.model.status.Interruption;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
@@ -192,6 +193,7 @@ final class NodeStateUpdates {
         }
       }
       FormerStopOrder.keep(history, node);
+      node.setFormerSettings(history.resource(), FormerSettings.of(history));
       ForeignStartRecorder.keep(history, node);
     }
   }

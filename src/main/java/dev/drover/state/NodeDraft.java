@@ -5,6 +5,7 @@ import dev.drover.model.PacemakerState;
 import dev.drover.model.SessionState;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.FailCount;
+import dev.drover.model.status.FormerSettings;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeFlags;
@@ -328,6 +329,19 @@ public final class NodeDraft implements NodeFlags {
     History history = histories.get(resource);
     if (history != null) {
       history.attributes().compute(name, (key, old) -> value.isEmpty() ? null : value);
+    }
+  }
+
+  /** Returns the settings that a resource's history has kept from an earlier configuration. */
+  public FormerSettings formerSettings(String resource) {
+    History history = histories.get(resource);
+    return history == null ? FormerSettings.UNKNOWN : FormerSettings.in(history.attributes());
+  }
+
+  /** Replaces those settings, if the resource has a history. */
+  public void setFormerSettings(String resource, FormerSettings settings) {
+    for (String name : FormerSettings.ATTRIBUTE_NAMES) {
+      setHistoryAttribute(resource, name, settings.attributes().getOrDefault(name, ""));
     }
   }
 

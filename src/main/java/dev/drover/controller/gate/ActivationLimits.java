@@ -9,6 +9,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.fact.OnFail;
 import dev.drover.model.fact.ValueParser;
+import dev.drover.model.status.FormerSettings;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.conditions.ConditionContext;
@@ -118,14 +119,18 @@ public final class ActivationLimits {
             && Set.of("nothing", "quorum").contains(requires.toLowerCase(Locale.ROOT)));
   }
 
-  /** Whether a failed stop or demotion of a primitive counts as successful. */
-  boolean ignoresFailure(String primitive, TaskName task, Instant now) {
+  /**
+   * Whether a failed stop or demotion of a primitive counts as successful.
+   *
+   * @param former what applies if the primitive was removed
+   */
+  boolean ignoresFailure(String primitive, TaskName task, FormerSettings former, Instant now) {
     List<ResourceConfig> path = paths.getOrDefault(primitive, List.of());
     if (task == Task.DEMOTE && options(path, now).containsKey(RoleCommand.QUERY.option())) {
       return false;
     }
     ConditionContext context = context(path, now).forOperation(task.text(), 0);
-    Map<String, String> options = new HashMap<>();
+    Map<String, String> options = new HashMap<>(path.isEmpty() ? former.optionsOf(task) : Map.of());
     path.stream()
         .flatMap(resource -> resource.operations().stream())
         .filter(operation -> operation.name().equals(task.text()))

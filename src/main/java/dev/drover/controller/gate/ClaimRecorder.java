@@ -99,7 +99,9 @@ public final class ClaimRecorder {
 
     boolean succeeded =
         result.isAsExpected(task, OcfExitCode.OK)
-            || (task.isStopOrDemote() && limits.ignoresFailure(claim.primitive(), task, now));
+            || (task.isStopOrDemote()
+                && limits.ignoresFailure(
+                    claim.primitive(), task, node.formerSettings(entry.historyName()), now));
     Claim earlier = node.findClaim(claim.resource());
     Claim next = update(earlier, claim, entry, result, succeeded);
     if (isActivating && earlier != null) {

@@ -1,5 +1,6 @@
 package dev.drover.scheduler.actions;
 
+import dev.drover.model.DurationParser;
 import dev.drover.model.config.ImpliedResourceOptions;
 import dev.drover.model.config.StopWaiver;
 import dev.drover.model.fact.CloneOptions;
@@ -9,6 +10,7 @@ import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.TransitionGraph;
+import dev.drover.model.status.FormerSettings;
 import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OcfExitCode;
@@ -130,9 +132,24 @@ public final class PlannedAgentCallBuilder {
         values,
         metaParameters(resource, node, action),
         Long.parseLong(action.parameters().getOrDefault(Action.START_DELAY, "0")),
-        Long.parseLong(timeout),
+        Math.max(Long.parseLong(timeout), timeoutOfReplacedAgent(primitive, task, node)),
         ParameterDigests.digest(input, action.intervalMs()),
         operationOnly);
+  }
+
+  /** Returns the time that a task had before the resource got another agent; 0 if it has not. */
+  private static long timeoutOfReplacedAgent(
+      PrimitiveDefinition primitive, TaskName task, NodeTable.NodeEntry node) {
+    if (!task.isStopOrDemote() || node.report() == null) {
+      return 0;
+    }
+    return node.report().history().stream()
+        .filter(history -> !primitive.agent().equals(history.agent()))
+        .filter(history -> history.primitive().equals(primitive.name()))
+        .map(history -> FormerSettings.of(history).optionsOf(task).getOrDefault("timeout", "0"))
+        .mapToLong(DurationParser::parseMillisOrZero)
+        .max()
+        .orElse(0);
   }
 
   private static Map<String, String> metaParameters(

@@ -6,6 +6,7 @@ import dev.drover.model.fact.OperationResultCodes;
 import dev.drover.model.fact.RecordedResult;
 import dev.drover.model.status.ClockLag;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.FormerSettings;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.Interruption;
 import dev.drover.model.status.NodeState;
@@ -25,6 +26,7 @@ final class HistoryCollector {
 
   private final ResourceDefinitions definitions;
   private final ResourceTable resources;
+  private final List<NodeState> reports;
   private final ClockLag clockLag;
   private final AgentParameterResolver parameters;
   private final List<SortedHistory> histories = new ArrayList<>();
@@ -69,8 +71,9 @@ final class HistoryCollector {
     this.definitions = definitions;
     this.parameters = parameters;
     this.resources = resources;
+    this.reports = state.status().nodes();
     this.clockLag = state.status().memory().clockLag();
-    for (NodeState report : state.status().nodes()) {
+    for (NodeState report : reports) {
       NodeTable.NodeEntry node = nodes.entryOf(report);
       if (node != null) {
         nextOwnerIndex = 0;
@@ -194,7 +197,22 @@ final class HistoryCollector {
         history.attributes().get("container"),
         primitive != null && primitive.agent().equals(history.agent())
             ? primitive.parameters()
-            : List.of());
+            : List.of(),
+        formerSettingsOf(history));
+  }
+
+  /** A history that was written anew lacks the settings, but that of another node may have them. */
+  private FormerSettings formerSettingsOf(ResourceHistory history) {
+    FormerSettings own = FormerSettings.of(history);
+    if (own.areKnown() || definitions.contains(history.resource())) {
+      return own;
+    }
+    return reports.stream()
+        .flatMap(report -> report.findHistory(history.resource()).stream())
+        .map(FormerSettings::of)
+        .filter(FormerSettings::areKnown)
+        .findFirst()
+        .orElse(own);
   }
 
   private RecordedResult createFact(

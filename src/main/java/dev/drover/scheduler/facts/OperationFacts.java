@@ -177,6 +177,8 @@ public final class OperationFacts {
     if (config != null) {
       options.putAll(config.attributes());
       SettingResolver.addTo(options, config.meta(), context);
+    } else if (primitive.isRemoved()) {
+      options.putAll(primitive.formerSettings().optionsOf(TaskName.of(operation)));
     }
     SettingResolver.addTo(options, defaults, context);
     return new Operation(

@@ -3,6 +3,7 @@ package dev.drover.scheduler.facts;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.status.FormerSettings;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     inside to outside; the first value of a name counts
  * @param isInClone whether a clone contains it
  * @param isRemoved whether it is recorded in a history but no longer configured
+ * @param formerSettings what a removed primitive has kept; unknown for a configured one
  */
 public record PrimitiveDefinition(
     int number,
@@ -27,7 +29,8 @@ public record PrimitiveDefinition(
     List<SettingSet> utilization,
     List<OperationConfig> operations,
     boolean isInClone,
-    boolean isRemoved) {
+    boolean isRemoved,
+    FormerSettings formerSettings) {
   public boolean isRemoteConnection() {
     return agent.isRemoteConnection();
   }

@@ -2,16 +2,25 @@ package dev.drover.scheduler.facts;
 
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.StopWaiver;
 import dev.drover.model.fact.ConfiguredAgent;
+import dev.drover.model.fact.OnFail;
+import dev.drover.model.fact.Operation;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.FormerSettings;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Resolves the options and parameters of the configured primitives, outside a decision. */
 public final class PrimitiveSettings {
   private final NodeTable nodes;
   private final ResourceDefinitions definitions;
+  private final OperationFacts operations;
   private final AgentParameterResolver parameters;
 
   /** Reads all primitives except those in bundles, which run inside containers. */
@@ -25,11 +34,32 @@ public final class PrimitiveSettings {
                 .toList(),
             configuration.resourceDefaults(),
             now);
+    operations = new OperationFacts(configuration.operationDefaults(), now);
     parameters = new AgentParameterResolver(nodes, new OperationFacts(List.of(), now), now);
   }
 
   public Collection<PrimitiveDefinition> primitives() {
     return definitions.primitives().values();
+  }
+
+  /** Returns the settings that a stop of a primitive needs if the primitive is removed. */
+  public FormerSettings stopSettingsOf(PrimitiveDefinition primitive) {
+    operations.addConfigured(primitive);
+    Map<String, String> options = new HashMap<>(primitive.options());
+    // A stop inherits the options of its start, which must not revive a withdrawn waiver.
+    StopWaiver.denyUnlessSet(primitive.agent(), options);
+    return FormerSettings.select(options, task -> optionsToKeep(primitive, task));
+  }
+
+  private Map<String, String> optionsToKeep(PrimitiveDefinition primitive, TaskName task) {
+    Operation operation = operations.findOrCreate(primitive, task, 0);
+    Map<String, String> options = new HashMap<>(operation.options());
+    options.put("timeout", operation.timeoutMs() + "ms");
+    // Whether a failed demotion may be ignored depends on options that are not kept.
+    if (task == Task.DEMOTE && operation.onFail() == OnFail.IGNORE) {
+      options.remove("on-fail");
+    }
+    return options;
   }
 
   /** Returns a primitive's agent with its parameters on a node. */

@@ -6,6 +6,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.CloneAgentStandard;
 import dev.drover.model.fact.Resource;
+import dev.drover.model.status.FormerSettings;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
 import java.time.Instant;
@@ -63,7 +64,8 @@ final class ResourceDefinitions {
               resource.utilization(),
               resource.operations(),
               inClone,
-              false));
+              false,
+              FormerSettings.UNKNOWN));
       enclosing.stream()
           .filter(outer -> outer.kind() == ResourceKind.CLONE)
           .forEach(
@@ -154,7 +156,8 @@ final class ResourceDefinitions {
       String recorded,
       AgentId agent,
       @Nullable String launcher,
-      List<List<SettingSet>> parameters) {
+      List<List<SettingSet>> parameters,
+      FormerSettings formerSettings) {
     PrimitiveDefinition known = primitives.get(name);
     if (known != null) {
       return known;
@@ -162,6 +165,7 @@ final class ResourceDefinitions {
     recordedNames.put(name, recorded);
     ConditionContext context = ConditionContext.atTime(now).withAgent(agent);
     Map<String, String> resolvedOptions = SettingResolver.resolve(defaults, context);
+    resolvedOptions.putAll(formerSettings.resourceOptions());
     if (launcher != null) {
       resolvedOptions.put("container", launcher);
     }
@@ -176,7 +180,8 @@ final class ResourceDefinitions {
             List.of(),
             List.of(),
             false,
-            true);
+            true,
+            formerSettings);
     primitives.put(name, primitive);
     return primitive;
   }

@@ -8,6 +8,7 @@ import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.GroupMember;
 import dev.drover.model.fact.Resource;
+import dev.drover.model.status.FormerSettings;
 import dev.drover.model.status.InstanceName;
 import dev.drover.scheduler.resources.ScheduledResource;
 import dev.drover.scheduler.resources.ValuesByResource;
@@ -210,12 +211,14 @@ public final class ResourceTable {
       String recorded,
       AgentId agent,
       @Nullable String launcher,
-      List<List<SettingSet>> parameters) {
+      List<List<SettingSet>> parameters,
+      FormerSettings formerSettings) {
     String name = recorded;
     while (isNameUsed(name)) {
       name += " (removed)";
     }
-    return definitions.findOrAddRemoved(name, recorded, agent, launcher, parameters);
+    return definitions.findOrAddRemoved(
+        name, recorded, agent, launcher, parameters, formerSettings);
   }
 
   private boolean isNameUsed(String name) {

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  *
  * @param site the site file of the first member
  */
-record QuickStart(SiteConfiguration site, String clusterFile) {
-  static final String PAGE = "docs/quick-start.md";
+public record QuickStart(SiteConfiguration site, String clusterFile) {
+  public static final String PAGE = "docs/quick-start.md";
   private static final Pattern INIT_COMMAND =
       Pattern.compile("(?m)^\\w+# drover (cluster init .*)$");
 
@@ -30,10 +30,24 @@ record QuickStart(SiteConfiguration site, String clusterFile) {
 
   static QuickStart read(Path home) throws IOException, InputException {
     String page = Files.readString(home.resolve(PAGE));
-    // The simulated machines have no files of their own.
-    String clusterFile =
-        Files.readString(home.resolve(CLUSTER_FILE)).replaceAll("secret-file:[\\w./-]+", "secret");
-    return new QuickStart(initialize(find(INIT_COMMAND, page)), clusterFile);
+    return new QuickStart(
+        initialize(find(INIT_COMMAND, page)), readWithoutSecretFiles(home.resolve(CLUSTER_FILE)));
+  }
+
+  /** The simulated machines have no files of their own. */
+  private static String readWithoutSecretFiles(Path file) throws IOException {
+    return Files.readString(file).replaceAll("secret-file:[\\w./-]+", "secret");
+  }
+
+  /** Returns the cluster file that {@code config init} writes with some arguments. */
+  public static String writeStarter(String arguments) throws IOException {
+    Path folder = Files.createTempDirectory("starter");
+    try {
+      run("config init " + arguments, "--force", "--output-dir", folder.toString());
+      return readWithoutSecretFiles(folder.resolve("cluster.yaml"));
+    } finally {
+      DurableFiles.deleteWithoutSync(folder);
+    }
   }
 
   private static String find(Pattern pattern, String page) {
@@ -53,7 +67,7 @@ record QuickStart(SiteConfiguration site, String clusterFile) {
   }
 
   /** Returns a cluster file after commands such as {@code property set maintenance-mode=true}. */
-  static String edit(String text, List<String> commands) throws IOException {
+  public static String edit(String text, List<String> commands) throws IOException {
     Path folder = Files.createTempDirectory("cluster-file");
     try {
       Path file = Files.writeString(folder.resolve("cluster.yaml"), text);
