@@ -62,6 +62,7 @@ final class SystemdConnection {
   private final SystemdManager manager;
   private final Executor agentThread;
   private final CompletableFuture<Void> lost;
+  private final SharedReload reload;
   private final Set<CompletableFuture<?>> pendingCalls = ConcurrentHashMap.newKeySet();
 
   /**
@@ -78,6 +79,7 @@ final class SystemdConnection {
     this.manager = manager;
     this.agentThread = agentThread;
     this.lost = lost;
+    this.reload = new SharedReload(() -> call(manager, "reload"));
     lost.thenRunAsync(
         () -> List.copyOf(pendingCalls).forEach(SystemdConnection::failAsDisconnected),
         agentThread);
@@ -153,7 +155,7 @@ final class SystemdConnection {
 
   /** Makes systemd read the files of all units again. */
   CompletableFuture<Void> reloadUnitFiles() {
-    return call(manager, "reload");
+    return reload.request();
   }
 
   /** Cancels a job. Has no effect if the job has completed. */
