@@ -82,6 +82,8 @@ public final class ClusterMember
   /** Whether the disk has kept this member from opening its log. */
   private boolean isWithoutLog;
 
+  private volatile boolean isStarting = true;
+
   /** Creates a member that has not started. */
   ClusterMember(NodeRuntime runtime, PlannerLoader plannerLoader) {
     this.runtime = runtime;
@@ -479,6 +481,23 @@ public final class ClusterMember
     parts.pair.check();
     parts.nodeListExchange.readLog();
     parts.nodeListUpdater.proceed();
+    if (isStarting && followsOrHasDecided()) {
+      isStarting = false;
+    }
+  }
+
+  private boolean followsOrHasDecided() {
+    ActiveLeader activeLeader = activeLeader();
+    if (activeLeader != null) {
+      return activeLeader.clusterController().executionPolicy().isPresent();
+    }
+    String leader = parts.leadershipManager.reachableLeader();
+    return leader != null && !leader.equals(context.node());
+  }
+
+  /** Whether this member has yet to follow a leader, or to decide as one. On any thread. */
+  public boolean isStarting() {
+    return isStarting;
   }
 
   /** Whether the cluster has no leader, or carries out a transition. */
@@ -509,6 +528,10 @@ public final class ClusterMember
   @Override
   public void connected(PeerIdentity peer, String host) {
     parts.failureDetector.connected(peer, host);
+    if (peer.role() == PeerRole.MEMBER) {
+      // A machine can reboot within the timeout of its heartbeats.
+      runtime.fencingService.nodeReachable(peer.name());
+    }
     parts.nodeListExchange.sendTo(peer);
     if (peer.role() == PeerRole.MEMBER || peer.role() == PeerRole.WITNESS) {
       parts.logStatusExchange.send(peer.name());
@@ -544,6 +567,11 @@ public final class ClusterMember
 
   /** Handles that heartbeats of a node arrive, or do not arrive any more. */
   void heartbeatsChanged(PeerIdentity peer, boolean isUp) {
+    if (peer.role() == PeerRole.MEMBER && isUp) {
+      runtime.fencingService.nodeReachable(peer.name());
+    } else if (peer.role() == PeerRole.MEMBER) {
+      runtime.fencingService.nodeSilent(peer.name(), parts.failureDetector.heartbeatTimeout());
+    }
     parts.membership.reachableNodes().heartbeatsChanged(peer, isUp);
     parts.faultyNodes.heartbeatsChanged(peer, isUp);
   }

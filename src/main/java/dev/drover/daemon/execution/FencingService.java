@@ -75,7 +75,7 @@ public final class FencingService implements AutoCloseable {
   private final DaemonLogger daemonLogger;
   private final InstantSource monotonicClock;
   private final FencingPermit permit;
-  private final RequestedFencingAttempts requestedAttempts;
+  private final RecentFencingAttempts recentAttempts;
 
   /**
    * The nodes that this member of a pair is fencing by its own decision, each with the mark of its
@@ -90,7 +90,7 @@ public final class FencingService implements AutoCloseable {
     this.daemonLogger = context.logger();
     this.monotonicClock = machine.monotonicClock();
     this.permit = new FencingPermit(monotonicClock, context.pauses());
-    this.requestedAttempts = new RequestedFencingAttempts(monotonicClock);
+    this.recentAttempts = new RecentFencingAttempts(monotonicClock);
     history = new FencingHistory(MAX_HISTORY, clock);
     // Delays end on the event loop, after the cancellations that have arrived before. After a
     // stall they last longer, but only once, so that an overloaded daemon still fences.
@@ -187,7 +187,7 @@ public final class FencingService implements AutoCloseable {
     CallPermit callPermit =
         permit.forRequest(assignment.target(), arrival, isDecidedHere, position);
     var unused =
-        requestedAttempts
+        recentAttempts
             .joinOrStart(assignment, () -> fencingExecutor.fence(request, callPermit))
             .whenComplete((result, error) -> ownTargets.remove(assignment.target(), mark))
             .thenAccept(
@@ -292,9 +292,14 @@ public final class FencingService implements AutoCloseable {
             result.reason().isEmpty() ? "" : "; " + result.reason());
   }
 
-  /** Handles that the heartbeats of a node arrive again. */
+  /** Handles that no heartbeat of a node has arrived for at least some time. */
+  public void nodeSilent(String node, Duration silence) {
+    recentAttempts.nodeSilent(node, silence);
+  }
+
+  /** Handles that a node has connected, or that its heartbeats arrive again. */
   public void nodeReachable(String node) {
-    requestedAttempts.nodeReachable(node);
+    recentAttempts.nodeReachable(node);
   }
 
   /** Records an operator's confirmation that a node is off. */

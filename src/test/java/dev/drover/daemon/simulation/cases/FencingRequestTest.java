@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the requests of {@code stonith fence}. */
+/** Runs the requests of {@code stonith fence}, and other fencing of a member that still answers. */
 @Tag(TestLevel.SWEEPS)
 class FencingRequestTest {
   private static String fence(ScriptedCluster cluster, String node) {
@@ -63,6 +63,25 @@ class FencingRequestTest {
         cluster.machine(node).reset();
         cluster.runFor(Duration.ofSeconds(60));
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 0", "false, 0", "true, 8", "false, 8"})
+  void memberOfAPairIsFencedOnceAfterAFailedStop(boolean isLeader, int answerSeconds) {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2, Feature.PRIORITY_DELAY)) {
+      cluster.simulation.powerSwitch.resultDelay = Duration.ofSeconds(answerSeconds);
+      cluster.simulation.powerSwitch.leavesOff = true;
+      String node = isLeader ? cluster.awaitLeader() : cluster.awaitFollower();
+      cluster.begin(Step.Kind.MOVE, node, "web");
+      cluster.runFor(Duration.ofSeconds(10));
+      cluster.awaitRunning("web", node);
+
+      cluster.machine(node).services.failingOnce.add("stop web");
+      cluster.begin(Step.Kind.STANDBY, node);
+
+      cluster.awaitRunningElsewhere("web", node);
+      assertThat(cluster.simulation.powerSwitch.askedNodes).as(cluster::log).containsExactly(node);
     }
   }
 
