@@ -13,6 +13,9 @@ public interface Daemon extends AutoCloseable {
   /** Creates a check whether the event loop runs a task within a time limit. */
   BooleanSupplier healthCheck(Duration timeout);
 
+  /** Whether this daemon has yet to follow a leader, or to make its first decision as one. */
+  boolean isStarting();
+
   /**
    * Asks the leader to move the resources of this node elsewhere.
    *

@@ -165,6 +165,11 @@ public final class MemberDaemon implements Daemon {
     return runtime.healthCheck(timeout);
   }
 
+  @Override
+  public boolean isStarting() {
+    return member.isStarting();
+  }
+
   /**
    * Completes with the reason if this member's copy of the cluster's state fails, for example with
    * its disk. The member then does nothing more: the process must end, and a new one reads the

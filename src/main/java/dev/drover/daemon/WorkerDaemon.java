@@ -326,6 +326,12 @@ public final class WorkerDaemon implements Daemon {
     return runtime.healthCheck(timeout);
   }
 
+  /** A worker node has no log to open, and decides nothing. */
+  @Override
+  public boolean isStarting() {
+    return false;
+  }
+
   /** Returns the latest token of a leader that this node has accepted. */
   LeaderToken latestLeaderToken() {
     return nodeWorker.latestLeaderToken();

@@ -37,7 +37,7 @@ public final class ShutdownTimeoutOption {
         daemon
             .internalError()
             .thenRun(() -> Runtime.getRuntime().halt(ExitCode.INTERNAL_ERROR.number()));
-    SystemdNotifier.notifyReady(daemonLogger, daemon::healthCheck);
+    SystemdNotifier.notifyReady(daemonLogger, daemon::healthCheck, daemon::isStarting);
     CountDownLatch ended = new CountDownLatch(1);
     Runtime.getRuntime()
         .addShutdownHook(

@@ -24,6 +24,12 @@ public final class SystemdNotifier {
 
   private static final Duration NOTIFY_TIMEOUT = Duration.ofSeconds(5);
 
+  /**
+   * For so long, a daemon that is starting need not respond. On a starved machine, each new one
+   * would otherwise be killed before its first decision.
+   */
+  static final Duration START_LIMIT = Duration.ofMinutes(5);
+
   private final Map<String, String> environment;
   private final ProgramRunner programRunner;
   private final TaskTimer timer;
@@ -45,11 +51,14 @@ public final class SystemdNotifier {
    * systemd did not start the daemon.
    *
    * @param healthCheck creates a check whether the daemon responds within a time limit
+   * @param isStarting whether the daemon's first decision is still to come
    */
   public static void notifyReady(
-      DaemonLogger daemonLogger, Function<Duration, BooleanSupplier> healthCheck) {
+      DaemonLogger daemonLogger,
+      Function<Duration, BooleanSupplier> healthCheck,
+      BooleanSupplier isStarting) {
     if (System.getenv(SOCKET_VARIABLE) != null) {
-      forThisProcess(daemonLogger).start(healthCheck);
+      forThisProcess(daemonLogger).start(healthCheck, isStarting);
     }
   }
 
@@ -68,13 +77,18 @@ public final class SystemdNotifier {
         daemonLogger);
   }
 
-  void start(Function<Duration, BooleanSupplier> healthCheck) {
+  void start(Function<Duration, BooleanSupplier> healthCheck, BooleanSupplier isStarting) {
     notify("--ready");
     String microseconds = environment.getOrDefault("WATCHDOG_USEC", "");
     if (microseconds.matches("\\d{4,15}")) {
       Duration interval =
           Duration.ofNanos(Long.parseLong(microseconds) * 1000 / SIGNALS_PER_TIMEOUT);
-      BooleanSupplier isHealthy = healthCheck.apply(interval);
+      BooleanSupplier responds = healthCheck.apply(interval);
+      Duration endOfStart = timer.now().plus(START_LIMIT);
+      BooleanSupplier isHealthy =
+          () ->
+              responds.getAsBoolean()
+                  || (isStarting.getAsBoolean() && timer.now().compareTo(endOfStart) < 0);
       timer.schedule(interval, () -> sendWatchdogSignal(interval, isHealthy, true));
     }
   }

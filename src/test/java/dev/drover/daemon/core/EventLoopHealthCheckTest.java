@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,21 +69,23 @@ class EventLoopHealthCheckTest {
     assertTrue(healthCheck.getAsBoolean(), "the node is back");
   }
 
-  @Test
-  void systemdIsNotifiedOnlyWhileHealthy() {
-    List<String> notifications = new ArrayList<>();
+  private final List<String> notifications = new ArrayList<>();
+  private final Deque<Runnable> later = new ArrayDeque<>();
+  private boolean responds = true;
+  private boolean isStarting;
+
+  private void startNotifier() {
     ProgramRunner programs =
         (program, programResult) -> {
           notifications.add(program.command().get(1));
           assertEquals("/run/notify", program.environment().get("NOTIFY_SOCKET"));
           return () -> {};
         };
-    Deque<Runnable> later = new ArrayDeque<>();
     TaskTimer timer =
         new TaskTimer() {
           @Override
           public Duration now() {
-            return Duration.ZERO;
+            return Duration.between(Instant.EPOCH, now);
           }
 
           @Override
@@ -93,21 +94,40 @@ class EventLoopHealthCheckTest {
             later.add(task);
           }
         };
-    boolean[] lives = {true};
-    BooleanSupplier pulse = () -> lives[0];
     Map<String, String> environment =
         Map.of("NOTIFY_SOCKET", "/run/notify", "WATCHDOG_USEC", "30000000");
-    new SystemdNotifier(environment, programs, timer, daemonLogger).start(timeout -> pulse);
+    new SystemdNotifier(environment, programs, timer, daemonLogger)
+        .start(timeout -> () -> responds, () -> isStarting);
+  }
+
+  @Test
+  void systemdIsNotifiedOnlyWhileHealthy() {
+    startNotifier();
     later.remove().run();
     assertEquals(List.of("--ready", "WATCHDOG=1"), notifications);
-    lives[0] = false;
+    responds = false;
     later.remove().run();
     later.remove().run();
     assertEquals(2, notifications.size());
     assertEquals(1, log.toString().lines().count(), "it is logged once");
-    lives[0] = true;
+    responds = true;
     later.remove().run();
     assertEquals(3, notifications.size());
+  }
+
+  @Test
+  void startingDaemonNeedNotRespondForALimitedTime() {
+    isStarting = true;
+    responds = false;
+    startNotifier();
+
+    now = now.plus(SystemdNotifier.START_LIMIT).minusSeconds(1);
+    later.remove().run();
+    assertEquals(List.of("--ready", "WATCHDOG=1"), notifications);
+
+    now = now.plusSeconds(1);
+    later.remove().run();
+    assertEquals(2, notifications.size());
   }
 
   @Test
