@@ -65,7 +65,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The service {{ $labels.resource }} cannot fail over
-          description: "The next fault would leave it down. `drover status` says why, and what to do."
+          description: "The next fault could leave it down. `drover status` says why, and what to do."
 
       - alert: DroverReadinessUnknown
         expr: max by (job) (drover_readiness_current) == 0

@@ -33,7 +33,9 @@ import picocli.CommandLine.Spec;
 public final class ClusterWaitCommand implements Callable<Integer> {
   @Mixin private SiteOption site = new SiteOption();
 
-  @Option(names = "--ready", description = "Wait until every service can fail over, too.")
+  @Option(
+      names = "--ready",
+      description = "Also wait until every member has its vote, and every service can fail over.")
   private boolean needsReadiness;
 
   /** The last answer about the readiness. */

@@ -27,8 +27,9 @@ final class ReadinessMetrics {
     Map<Tags, Double> seconds = new LinkedHashMap<>();
     for (ServiceReadiness service : readiness.services()) {
       Tags tags = Tags.of("resource", service.service());
-      if (service.isAtRisk() || service.isComplete()) {
-        ready.put(tags, service.isAtRisk() ? 0.0 : 1.0);
+      boolean isAtRisk = service.isAtRisk() || !readiness.missingVotes().isEmpty();
+      if (isAtRisk || service.isComplete()) {
+        ready.put(tags, isAtRisk ? 0.0 : 1.0);
       }
       for (FaultPrediction prediction : service.predictions()) {
         seconds.put(
@@ -40,7 +41,7 @@ final class ReadinessMetrics {
     }
     gauges.set(
         "drover_failover_ready",
-        "0 if a service is down, or would stay down after a fault that it should survive",
+        "0 if a service is down or would stay down after a fault that it should survive, or if a vote is missing",
         ready);
     gauges.set(
         "drover_failover_seconds",

@@ -68,6 +68,11 @@ public final class LiveClusterReader {
     return failover.isTwoMemberCluster() && voters.names().size() == 2;
   }
 
+  /** Returns a clause for each member or witness whose vote does not work at present. */
+  List<String> missingVotes() {
+    return List.copyOf(readVotes().problems().values());
+  }
+
   private MemberVotes readVotes() {
     List<String> names = voters.names().stream().sorted().toList();
     SortedMap<String, String> problems = new TreeMap<>();

@@ -147,7 +147,7 @@ public final class ReadinessMonitor {
       return ClusterReadiness.unknown(Limitation.NO_LEADER);
     }
     ClusterReadiness predicted = isOutdated ? result.readiness.outdated() : result.readiness;
-    return predicted.withExaminations(examinations.get());
+    return predicted.withExaminations(examinations.get()).withMissingVotes(reader.missingVotes());
   }
 
   /**
@@ -201,7 +201,7 @@ public final class ReadinessMonitor {
 
   /** Adds the events of the result, but calls no cluster ready before it has been examined. */
   private void reportResult(ActiveLeader leader) {
-    ClusterReadiness found = result.readiness;
+    ClusterReadiness found = result.readiness.withMissingVotes(reader.missingVotes());
     if (found.withExaminations(examinations.get()).verdict() == found.verdict()) {
       isUnreported = false;
       events.changesTo(found).forEach(leader::addEvent);

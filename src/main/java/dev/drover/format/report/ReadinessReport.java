@@ -4,6 +4,7 @@ import dev.drover.format.ShellCommand;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterReadiness.Limitation;
 import dev.drover.model.status.ClusterReadiness.Verdict;
@@ -78,6 +79,9 @@ public final class ReadinessReport {
               ? ""
               : " This answer may be outdated or incomplete: %s.".formatted(describe(limitation)));
     }
+    if (!readiness.missingVotes().isEmpty()) {
+      return "The cluster is not ready for a failover.";
+    }
     if (limitation != null) {
       return "Readiness for a failover is unknown: %s.".formatted(describe(limitation));
     }
@@ -104,7 +108,7 @@ public final class ReadinessReport {
     };
   }
 
-  /** Returns the obstacles of the services that are at risk. */
+  /** Returns the obstacles of the services that are at risk, or else the missing votes. */
   public static List<Risk> findRisks(ClusterReadiness readiness) {
     Map<Cause, List<String>> servicesByCause = new LinkedHashMap<>();
     List<String> down = new ArrayList<>();
@@ -130,7 +134,18 @@ public final class ReadinessReport {
               join(down) + (down.size() == 1 ? " is" : " are") + " down already.",
               Remedy.NONE));
     }
+    if (risks.isEmpty() && !readiness.missingVotes().isEmpty()) {
+      risks.add(riskOfMissingVotes(readiness));
+    }
     return risks;
+  }
+
+  private static Risk riskOfMissingVotes(ClusterReadiness readiness) {
+    return new Risk(
+        ProblemId.VOTE_MISSING.text(),
+        readiness.services().stream().map(ServiceReadiness::service).toList(),
+        "Not every member can vote: %s.".formatted(String.join(", and ", readiness.missingVotes())),
+        RemedyKind.RESTORE_VOTES.of());
   }
 
   private static List<Cause> causesOf(ServiceReadiness service) {

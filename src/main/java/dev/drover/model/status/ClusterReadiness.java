@@ -12,18 +12,20 @@ import org.jspecify.annotations.Nullable;
  * @param computedAt the time of the state that was simulated; null if none was
  * @param limitation why the answer is not current or not complete; null if it is both
  * @param examinations what the nodes have examined, and what is only assumed
+ * @param missingVotes a clause for each member or witness whose vote does not work
  */
 public record ClusterReadiness(
     List<ServiceReadiness> services,
     @Nullable Instant computedAt,
     @Nullable Limitation limitation,
-    List<ExaminationState> examinations) {
+    List<ExaminationState> examinations,
+    List<String> missingVotes) {
   /** Creates the result of a simulation, which lists no examinations. */
   public ClusterReadiness(
       List<ServiceReadiness> services,
       @Nullable Instant computedAt,
       @Nullable Limitation limitation) {
-    this(services, computedAt, limitation, List.of());
+    this(services, computedAt, limitation, List.of(), List.of());
   }
 
   /** Adds the examinations. The answer is outdated while one of them has no result yet. */
@@ -34,7 +36,13 @@ public record ClusterReadiness(
         services,
         computedAt,
         limitation == null && isPending ? Limitation.OUTDATED : limitation,
-        states);
+        states,
+        missingVotes);
+  }
+
+  /** Replaces the missing votes. */
+  public ClusterReadiness withMissingVotes(List<String> clauses) {
+    return new ClusterReadiness(services, computedAt, limitation, examinations, clauses);
   }
 
   /** Lists the answers for a whole cluster. */
@@ -73,9 +81,12 @@ public record ClusterReadiness(
         List.copyOf(byName.values()), computedAt == null ? time : computedAt, Limitation.OUTDATED);
   }
 
-  /** A known obstacle counts until a later simulation has found it gone. */
+  /**
+   * A known obstacle counts until a later simulation has found it gone. Every vote is needed, even
+   * if the services would survive the loss of their own nodes, because any member may be next.
+   */
   public Verdict verdict() {
-    if (services.stream().anyMatch(ServiceReadiness::isAtRisk)) {
+    if (!missingVotes.isEmpty() || services.stream().anyMatch(ServiceReadiness::isAtRisk)) {
       return Verdict.NOT_READY;
     }
     return limitation == null ? Verdict.READY : Verdict.UNKNOWN;

@@ -240,6 +240,25 @@ class ReadinessTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"2, FILL_DISK, n1", "5, POWER_LOSS, n5"})
+  void clusterIsNotReadyWithoutEveryVote(int members, Kind fault, String node) {
+    try (ScriptedCluster cluster = start(members, text -> text)) {
+      cluster.awaitLog("readiness: " + READY);
+      Runnable repair = cluster.begin(fault, node);
+      awaitStatus(cluster, "The cluster is not ready for a failover.", "Not every member can vote");
+      cluster.runFor(Duration.ofSeconds(30));
+
+      assertThat(status(cluster)).doesNotContain(READY);
+      assertThat(cluster.send("readiness", Map.of()).succeeded()).isFalse();
+      assertThat(cluster.events()).containsOnlyOnce("readiness: " + READY);
+
+      repair.run();
+      cluster.await("it is ready", () -> cluster.send("readiness", Map.of()).succeeded());
+      assertThat(cluster.simulation.raft.hasVote(node)).isTrue();
+    }
+  }
+
   @Test
   void threeMembersCannotLoseASecondOne() {
     try (ScriptedCluster cluster = start(3, text -> text)) {
