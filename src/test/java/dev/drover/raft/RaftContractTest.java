@@ -458,8 +458,11 @@ class RaftContractTest {
     result(first.replica().transferLeadership(Set.of(joined.name())));
     awaitLeadership(joined);
     result(joined.replica().removeOther(first.name()));
+    LogIdentity log = joined.replica().logIdentity();
     first.stop();
     joined.stop();
+    assertTrue(joined.store().hasLedAlone(log));
+    assertFalse(first.store().hasLedAlone(log));
     joined.open();
     awaitLeadership(joined);
 

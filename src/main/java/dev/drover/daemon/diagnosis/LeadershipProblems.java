@@ -48,6 +48,7 @@ final class LeadershipProblems extends ProblemSearch {
     }
     if (observation.leader() != null) {
       addLittleQuorum();
+      addOnlyVoter(observation.leader());
       replication.silentMembers().forEach(this::addSilentMember);
     } else if (unopenedLog != null) {
       addUnopenedLog(unopenedLog);
@@ -99,6 +100,24 @@ final class LeadershipProblems extends ProblemSearch {
     }
   }
 
+  /** A member that is reachable tells the leader after a reboot that it has not continued. */
+  private void addOnlyVoter(String leader) {
+    List<String> others = observation.votes().withoutVote();
+    boolean isAlone =
+        observation.votes().expected() == 1
+            && others.size() == 1
+            && observation.otherNodes().stream()
+                .anyMatch(other -> other.name().equals(others.get(0)) && other.isMissing());
+    if (isAlone) {
+      warning(
+          ProblemId.QUORUM_AT_RISK,
+          ClusterProblem.CLUSTER,
+          "%s leads alone: if it reboots, all services stay down until %s is back, or you confirm that it is off"
+              .formatted(leader, others.get(0)),
+          Remedy.NONE);
+    }
+  }
+
   private void addSilentMember(String member) {
     Address address = Objects.requireNonNull(replication.addresses().get(member));
     warning(
@@ -136,6 +155,12 @@ final class LeadershipProblems extends ProblemSearch {
                 ? RemedyKind.CONFIRM_DATA_LOSS.of(other)
                 : RemedyKind.START_DAEMON.of(members.get(0)));
       }
+      case LED_ALONE ->
+          addError(
+              ProblemId.STATE_AWAITED,
+              "%1$s led alone before it went down, and waits for %2$s: until then, its services stay down"
+                  .formatted(node, names),
+              RemedyKind.CONFIRM_AFTER_LEADING_ALONE.of(names, node));
       case INCOMPLETE -> addIncompleteLog(names);
       case LAST_COPY -> addOnlyOutdatedLog(names);
       case OVERTAKEN ->

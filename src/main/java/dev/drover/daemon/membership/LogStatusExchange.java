@@ -24,6 +24,9 @@ public final class LogStatusExchange {
   /** The time that a member waits for an election, besides three election timeouts. */
   private static final Duration ELECTION_MARGIN = Duration.ofSeconds(2);
 
+  /** After so many seconds with a vote but without the whole log, a member doubts its vote. */
+  private static final int INCOMPLETE_LOG_SECONDS = 10;
+
   private final NodeContext context;
   private final StartupLogSelection logSelection;
   private final MessageSender messageSender;
@@ -38,6 +41,7 @@ public final class LogStatusExchange {
   private final Set<String> withheldFrom = new TreeSet<>();
 
   private int blockedElections;
+  private int secondsWithIncompleteLog;
 
   /**
    * Creates an exchange that has sent nothing yet.
@@ -92,10 +96,10 @@ public final class LogStatusExchange {
 
   /**
    * Sends the status to all other members until this one follows a leader, and has a vote. After
-   * that, it needs no previous log.
+   * that, it needs no previous log. Called once a second.
    */
   public void resendUntilFollowing() {
-    if (!logSelection.isMember() || !hasLeader.getAsBoolean()) {
+    if (doubtsOwnVote() || !logSelection.isMember() || !hasLeader.getAsBoolean()) {
       context.site().members().stream()
           .filter(member -> !member.name().equals(context.node()))
           .forEach(member -> send(member.name()));
@@ -107,6 +111,22 @@ public final class LogStatusExchange {
         context.logger().warn("the previous log cannot be deleted: " + e.getMessage());
       }
     }
+  }
+
+  /**
+   * Whether the addition of this member may have been interrupted. Ratis adopts the voters that
+   * come with a snapshot, even if the leader never commits them, and then waits for ever. A leader
+   * that gets the status of such a member lets it join anew.
+   */
+  private boolean doubtsOwnVote() {
+    RaftReplica replica = logSelection.replica();
+    boolean isIncomplete =
+        replica != null
+            && logSelection.isCatchingUp()
+            && logSelection.isMember()
+            && !replica.isComplete();
+    secondsWithIncompleteLog = isIncomplete ? secondsWithIncompleteLog + 1 : 0;
+    return secondsWithIncompleteLog > INCOMPLETE_LOG_SECONDS;
   }
 
   /** Sends the status of this member's log to another member. */

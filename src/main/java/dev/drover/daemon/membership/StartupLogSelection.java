@@ -421,11 +421,28 @@ public final class StartupLogSelection implements OpenLog {
         otherMembers.silentAmong(otherNames()).forEach(metAfterAbsence::remove);
       }
       open(store.open());
-    } else if (!isWaiting) {
+    } else {
+      awaitOtherMembers(ownLog);
+    }
+  }
+
+  private void awaitOtherMembers(LogIdentity ownLog) {
+    if (!isWaiting) {
       isWaiting = true;
       daemonLogger.log(
           "waiting for one of %s: another member may have continued while this one was down"
               .formatted(awaitedNames()));
+    }
+    if (otherNames().size() == 1 && hasLedAlone(ownLog)) {
+      unopenedLog = UnopenedLog.ledAlone(otherNames().get(0));
+    }
+  }
+
+  private boolean hasLedAlone(LogIdentity ownLog) {
+    try {
+      return store.hasLedAlone(ownLog);
+    } catch (IOException reportedWhenTheLogIsOpened) {
+      return false;
     }
   }
 

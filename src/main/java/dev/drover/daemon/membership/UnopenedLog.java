@@ -16,6 +16,8 @@ public record UnopenedLog(Reason reason, List<String> members, String detail) {
     NEW_CLUSTER,
     /** Other members may have continued while this machine was down. */
     MAYBE_OUTDATED,
+    /** This member had the only vote, so the other of two can have continued only by an order. */
+    LED_ALONE,
     /** This member is receiving the log of the other of two members, and has no vote yet. */
     INCOMPLETE,
     /** The other of two members has lost its log, and that of this one may be outdated. */
@@ -36,6 +38,10 @@ public record UnopenedLog(Reason reason, List<String> members, String detail) {
 
   static UnopenedLog maybeOutdated(List<String> otherMembers) {
     return new UnopenedLog(Reason.MAYBE_OUTDATED, otherMembers, "");
+  }
+
+  static UnopenedLog ledAlone(String otherMember) {
+    return new UnopenedLog(Reason.LED_ALONE, List.of(otherMember), "");
   }
 
   static UnopenedLog incomplete(String otherMember) {

@@ -166,6 +166,9 @@ public enum RemedyKind {
   CONFIRM_DATA_LOSS(
       "if %1$s is off and will never return, you can continue without the changes that only it has",
       "drover stonith confirm --it-is-off --accept-data-loss %1$s"),
+  CONFIRM_AFTER_LEADING_ALONE(
+      "bring %1$s back, or check that it is off and confirm that. Nothing is lost, unless someone has confirmed on %1$s that %2$s is off",
+      "drover stonith confirm --it-is-off --accept-data-loss %1$s"),
   CONFIRM_LOST_STATE(
       "if the copy of %1$s is lost for good, you can continue without the changes that %2$s lacks: power %1$s off, and confirm that on %2$s",
       "drover stonith confirm --it-is-off --accept-data-loss %1$s"),
@@ -186,10 +189,10 @@ public enum RemedyKind {
       "enable fencing with a device that cuts the power of %1$s, or add a witness",
       "drover stonith config"),
   REPAIR_DEVICE(
-      "repair the fencing device or the network path to it; the cluster keeps trying",
+      "repair the fencing device or the network path to it, or correct its password on every member; the cluster keeps trying",
       "drover stonith test %1$s"),
   REPAIR_FAILED_DEVICE(
-      "repair the device, test it, and clean up its failures",
+      "repair the device, or correct its password on every member; then test it, and clean up its failures",
       "drover stonith test %1$s && drover resource cleanup %1$s"),
   PERMIT_UNFENCED_TAKEOVER(
       "every service must be safe to run twice; both members need `reach` and this release, and there must be no other node",
@@ -198,6 +201,9 @@ public enum RemedyKind {
   // Members and their machines
   START_DAEMON("", "ssh %1$s systemctl start drover"),
   POWER_ON("power it on if it is off, or else start its daemon", "ssh %1$s systemctl start drover"),
+  START_AFTER_SHUTDOWN("start its daemon", "ssh %1$s systemctl start drover"),
+  REPLACE_IF_REINSTALLED(
+      "if it was reinstalled, give it new files with `drover cluster node replace` instead", ""),
   RECOVER_FENCED_NODE(
       "fix the cause, power it on if it is off, and start its daemon", "drover why %1$s"),
   INSTALL_NODE(
@@ -227,7 +233,7 @@ public enum RemedyKind {
       "repair that on %1$s; the next examination notices the repair",
       "drover cluster wait --ready 30s"),
   REPAIR_EXAMINED_DEVICE(
-      "repair the device, its settings or the way to it, and then test it",
+      "repair the device or the way to it, or correct its password and other settings, and then test it",
       "drover stonith test %1$s"),
   REPAIR_REACH(
       "repair the network; or, if you have checked that %2$s is powered off, run `drover stonith confirm --it-is-off %2$s`",
@@ -278,6 +284,7 @@ public enum RemedyKind {
           RECONNECT_OR_CONFIRM,
           LIST_OR_REMOVE_VOTER,
           CONFIRM_DATA_LOSS,
+          CONFIRM_AFTER_LEADING_ALONE,
           CONFIRM_LOST_STATE,
           CONFIRM_OUTDATED_MEMBER ->
           true;

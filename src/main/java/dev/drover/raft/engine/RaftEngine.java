@@ -6,6 +6,7 @@ import dev.drover.raft.log.LogFolder.LogOrigin;
 import dev.drover.raft.log.LogIdentity;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
@@ -56,6 +57,9 @@ public interface RaftEngine {
 
   /** Reads the latest term that a log knows; empty if it has stored none. */
   Optional<Long> readTerm(LogFolder folder, LogIdentity identity) throws IOException;
+
+  /** Reads the names of all members that have a vote by the last entries of a closed log. */
+  Set<String> readVoters(LogFolder folder, LogIdentity identity) throws IOException;
 
   /** Creates a thread, which the caller shuts down. */
   ScheduledExecutorService newThread(String name);

@@ -5,7 +5,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
@@ -30,6 +34,25 @@ public final class VotersFile {
     } catch (NoSuchFileException | InvalidProtocolBufferException e) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * Reads who has a vote in a closed log, or is gaining or losing it. The file may lag behind the
+   * entries. Returns no names if neither has any.
+   */
+  public Set<String> readLatestNames() throws IOException {
+    LogEntryProto latest = read().orElse(LogEntryProto.getDefaultInstance());
+    for (var segment : log.listSegments()) {
+      for (LogEntryProto entry : new LogSegmentReader(segment.file()).readIntactEntries()) {
+        if (entry.hasConfigurationEntry() && entry.getIndex() >= latest.getIndex()) {
+          latest = entry;
+        }
+      }
+    }
+    RaftConfigurationProto voters = latest.getConfigurationEntry();
+    return Stream.concat(voters.getPeersList().stream(), voters.getOldPeersList().stream())
+        .map(peer -> peer.getId().toStringUtf8())
+        .collect(Collectors.toSet());
   }
 
   /** Ensures that these voters, or later ones, are on disk. Ratis may have the log open. */

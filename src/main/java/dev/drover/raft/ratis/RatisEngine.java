@@ -14,12 +14,14 @@ import dev.drover.raft.log.LogSalvage;
 import dev.drover.raft.log.RatisLogFiles;
 import dev.drover.raft.log.ReceivedSnapshotFile;
 import dev.drover.raft.log.VoteFile;
+import dev.drover.raft.log.VotersFile;
 import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
@@ -146,6 +148,11 @@ public final class RatisEngine implements RaftEngine {
   @Override
   public Optional<Long> readTerm(LogFolder folder, LogIdentity identity) throws IOException {
     return new VoteFile(files(folder, identity)).readLastStoredTerm();
+  }
+
+  @Override
+  public Set<String> readVoters(LogFolder folder, LogIdentity identity) throws IOException {
+    return new VotersFile(files(folder, identity)).readLatestNames();
   }
 
   @Override

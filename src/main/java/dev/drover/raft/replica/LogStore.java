@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -354,6 +355,17 @@ public final class LogStore {
     // After a split, the remaining log may have the lower epoch.
     return readTerm(damaged.get(0))
         .filter(term -> !LogIdentity.followsTakeoverWithoutFencing(term.epoch()));
+  }
+
+  /**
+   * Checks whether this member had the only vote in its closed log, so that no other one can have
+   * continued by itself. After a takeover without fencing, both may have led alone.
+   */
+  public boolean hasLedAlone(LogIdentity log) throws IOException {
+    return !LogIdentity.followsTakeoverWithoutFencing(log.epoch())
+        && !folder().isCatchingUp()
+        && !hasOvertakenLog()
+        && engine.readVoters(folder(), log).equals(Set.of(dependencies().self().name()));
   }
 
   private Optional<EpochAndTerm> readTerm(LogFolder log) throws IOException {

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One open log of the model: a follower and candidate of Raft, with pre-vote. */
@@ -64,6 +65,7 @@ final class ModelNode implements RaftNode, GroupView {
   private final VirtualTime time;
   private final ReplicatedStateMachine stateMachine;
   private boolean isSnapshotRequested;
+  private List<RaftMember> adoptedVoters = List.of();
   private final LogCopier copier;
   private final Listener listener;
   private final List<Runnable> syncsOfHungDisk = new ArrayList<>();
@@ -341,6 +343,7 @@ final class ModelNode implements RaftNode, GroupView {
     }
     seeTerm(request.term());
     election = null;
+    adoptedVoters = List.of();
     hasMajorityContact = true;
     lastLeaderMillis = time.millis();
     postponeElection();
@@ -603,7 +606,13 @@ final class ModelNode implements RaftNode, GroupView {
 
   @Override
   public List<RaftMember> voters() {
-    return log.voters().current();
+    return adoptedVoters.isEmpty() ? log.voters().current() : adoptedVoters;
+  }
+
+  /** Adopts the voters of a snapshot. As in Ratis, no election timer runs until entries arrive. */
+  void adoptVoters(String sender, List<RaftMember> others) {
+    adoptedVoters = Stream.concat(others.stream(), Stream.of(self)).toList();
+    setLeader(sender);
   }
 
   @Override
@@ -623,7 +632,7 @@ final class ModelNode implements RaftNode, GroupView {
 
   @Override
   public boolean hasAllCommittedEntries() {
-    return knownCommitIndex <= log.lastIndex();
+    return adoptedVoters.isEmpty() && knownCommitIndex <= log.lastIndex();
   }
 
   @Override

@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -210,6 +211,13 @@ public final class ModelRaft {
     return openLog(member).map(node -> node.log.contents()).orElse(List.of());
   }
 
+  /**
+   * Lets a joining member count itself as a voter, by a snapshot whose voters are never committed.
+   */
+  public void sendUncommittedVoters(String leader, String member) {
+    openLog(member).orElseThrow().adoptVoters(leader, openLog(leader).orElseThrow().voters());
+  }
+
   private Optional<ModelNode> openLog(String member) {
     return Optional.ofNullable(nodes.get(member))
         .filter(node -> node.isAlive() && openers.get(member).isAlive());
@@ -365,6 +373,14 @@ public final class ModelRaft {
     @Override
     public Optional<Long> readTerm(LogFolder folder, LogIdentity identity) {
       return Optional.ofNullable(disk(member).get(identity.id())).map(log -> log.term);
+    }
+
+    @Override
+    public Set<String> readVoters(LogFolder folder, LogIdentity identity) {
+      return Stream.ofNullable(disk(member).get(identity.id()))
+          .flatMap(log -> log.voters().all())
+          .map(RaftMember::name)
+          .collect(Collectors.toSet());
     }
 
     @Override

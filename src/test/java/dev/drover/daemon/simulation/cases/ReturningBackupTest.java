@@ -3,6 +3,7 @@ package dev.drover.daemon.simulation.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.simulation.ScriptedCluster;
+import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.levels.TestLevel;
 import java.time.Duration;
@@ -39,6 +40,67 @@ class ReturningBackupTest {
 
       cluster.awaitLog("n2 continues alone");
       cluster.awaitRunning("web", "n2");
+    }
+  }
+
+  @Test
+  void backupThatOnlyBelievesThatItHasAVoteIsAddedAgain() {
+    try (ScriptedCluster cluster = withBackupOff()) {
+      Runnable unblock = cluster.begin(Step.Kind.BLOCK_REPLICATION, "n2");
+      cluster.awaitLog("n2 is being added");
+      cluster.simulation.raft.sendUncommittedVoters("n1", "n2");
+      cluster.awaitLog("n2 is not a member yet");
+      unblock.run();
+
+      cluster.await("n2 has its vote", () -> cluster.simulation.raft.hasVote("n2"));
+      cluster.runFor(Duration.ofSeconds(5));
+      cluster.cutPower("n1");
+
+      cluster.awaitRunning("web", "n2");
+    }
+  }
+
+  @Test
+  void memberThatLeadsAloneSaysWhatItsRebootCosts() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      assertThat(statusOn(cluster, "n1")).doesNotContain("leads alone");
+      cluster.cutPower("n2");
+      cluster.awaitProblem(
+          "n1 leads alone: if it reboots, all services stay down until n2 is back, or you confirm");
+
+      cluster.shutDown("n1");
+      cluster.boot("n1");
+
+      cluster.awaitProblem("n1 led alone before it went down, and waits for n2");
+      assertThat(statusOn(cluster, "n1"))
+          .contains("its services stay down", "Nothing is lost, unless someone has confirmed")
+          .doesNotContain("will never return");
+    }
+  }
+
+  @Test
+  void daemonIsStartingUntilItLeadsOrFollows() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 0))) {
+      cluster.boot("n1");
+      cluster.runFor(Duration.ofSeconds(30));
+      assertThat(cluster.machine("n1").member().orElseThrow().isStarting()).isTrue();
+
+      cluster.boot("n2");
+      cluster.runFor(Duration.ofSeconds(30));
+      assertThat(cluster.simulation.machines())
+          .noneMatch(machine -> machine.member().orElseThrow().isStarting());
+    }
+  }
+
+  @Test
+  void memberThatHadAPartnerIsNotToldThatNothingIsLost() {
+    try (ScriptedCluster cluster = withBackupOff()) {
+      cluster.awaitLog("n2 is a member");
+      cluster.cutPower("n1").run();
+      cluster.cutPower("n2");
+
+      cluster.awaitProblem("n1 waits for n2, which may have continued");
+      assertThat(statusOn(cluster, "n1")).doesNotContain("led alone", "Nothing is lost");
     }
   }
 
