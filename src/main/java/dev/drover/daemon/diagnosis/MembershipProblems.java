@@ -135,6 +135,7 @@ final class MembershipProblems extends ProblemSearch {
   private void addMissingNode(OtherNode node) {
     String name = node.name();
     Instant since = node.lastChange();
+    Remedy replace = RemedyKind.REPLACE_IF_REINSTALLED.of();
     boolean isDown =
         observation.state().status().findNode(name).stream().anyMatch(NodeState::wentOffline)
             && !LostChanges.isSplitMember(observation.state(), name);
@@ -146,13 +147,13 @@ final class MembershipProblems extends ProblemSearch {
           name,
           "%s was fenced, and has been unreachable since %s"
               .formatted(name, AssessmentReport.date(since)),
-          RemedyKind.RECOVER_FENCED_NODE.of(name));
+          RemedyKind.RECOVER_FENCED_NODE.of(name).followedBy(replace));
     } else if (isDown) {
       warning(
           ProblemId.NODE_SHUT_DOWN,
           name,
           "%s was shut down at %s".formatted(name, AssessmentReport.date(since)),
-          RemedyKind.START_DAEMON.of(name));
+          RemedyKind.START_AFTER_SHUTDOWN.of(name).followedBy(replace));
     } else {
       String addresses = node.isWorkerNode() ? "" : " at " + ProblemText.join(node.addresses());
       error(
@@ -160,7 +161,7 @@ final class MembershipProblems extends ProblemSearch {
           name,
           "%s has been unreachable%s since %s"
               .formatted(name, addresses, AssessmentReport.date(since)),
-          RemedyKind.POWER_ON.of(name));
+          RemedyKind.POWER_ON.of(name).followedBy(replace));
     }
   }
 

@@ -3,6 +3,7 @@ package dev.drover.executor.systemd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -155,8 +156,14 @@ final class UnitDropIns {
       if (file == null || (Files.exists(file) && Files.readString(file).equals(text))) {
         return false;
       }
-      Files.createDirectories(file.getParent());
+      // With the daemon's umask, systemd would complain at each reload that others cannot read it.
+      if (!Files.isDirectory(file.getParent())) {
+        Files.createDirectories(file.getParent());
+        Files.setPosixFilePermissions(
+            file.getParent(), PosixFilePermissions.fromString("rwxr-xr-x"));
+      }
       Files.writeString(file, text);
+      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
       return true;
     } catch (IOException unwritable) {
       return false;

@@ -42,7 +42,14 @@ public final class FenceAgentProgram implements FenceAgent {
    * and power changes. Only the timeout of the call applies then, as under Pacemaker.
    */
   private static final Map<String, String> ENVIRONMENT =
-      Map.of("PATH", Program.PATH, "PCMK_service", "pacemaker-fenced");
+      Map.of(
+          "PATH",
+          Program.PATH,
+          "PCMK_service",
+          "pacemaker-fenced",
+          // Python's warnings about an agent's own code would hide why it has failed.
+          "PYTHONWARNINGS",
+          "ignore");
 
   private final List<Path> folders;
   private final ProgramRunner programRunner;

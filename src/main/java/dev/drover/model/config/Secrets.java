@@ -66,6 +66,8 @@ public final class Secrets {
               + SECRET_WORD
               + "|key)[\\w.-]{0,60})"
               + "(?:[\"'`]?(?: ?[=:] ?| (?:of [^ `]{1,99} )?is (?=`))|(?<=--[\\w.-]{1,99}) )"
+              // Drover's own errors continue in this way after a name or a path.
+              + "(?!(?<=`: )expected )"
               + "(?:\"([^\"\n]*)|'([^'\n]*)|`([^`\n]*)|([^\\s\"'`]+))");
 
   private static final Pattern PRIVATE_KEY =

@@ -247,7 +247,7 @@ class ClusterProblemFinderTest {
     votes = new Votes(2, 3, List.of(), List.of());
     others.put("w", node("w", false));
     assertProblems(
-        "ERROR w: w has been unreachable at 10.0.0.w:7800 and 10.1.0.w:7800 since 2026-02-28 22:00:00Z. Power it on if it is off, or else start its daemon. $ ssh w systemctl start drover",
+        "ERROR w: w has been unreachable at 10.0.0.w:7800 and 10.1.0.w:7800 since 2026-02-28 22:00:00Z. Power it on if it is off, or else start its daemon; if it was reinstalled, give it new files with `drover cluster node replace` instead. $ ssh w systemctl start drover",
         "WARNING cluster: Only 2 of 3 votes are present: if one more is lost, the cluster loses quorum. $ null");
   }
 
@@ -256,10 +256,10 @@ class ClusterProblemFinderTest {
     others.put("b", node("b", false));
     editStatus(status -> status.node("b").markShutDown(Set.of()));
     assertProblems(
-        "WARNING b: b was shut down at 2026-02-28 22:00:00Z. $ ssh b systemctl start drover");
+        "WARNING b: b was shut down at 2026-02-28 22:00:00Z. Start its daemon; if it was reinstalled, give it new files with `drover cluster node replace` instead. $ ssh b systemctl start drover");
     fenced("b", FencingReportEntry.State.SUCCESSFUL, "");
     assertProblems(
-        "ERROR b: b was fenced, and has been unreachable since 2026-02-28 22:00:00Z. Fix the cause, power it on if it is off, and start its daemon. $ drover why b");
+        "ERROR b: b was fenced, and has been unreachable since 2026-02-28 22:00:00Z. Fix the cause, power it on if it is off, and start its daemon; if it was reinstalled, give it new files with `drover cluster node replace` instead. $ drover why b");
   }
 
   @Test
@@ -420,7 +420,7 @@ class ClusterProblemFinderTest {
         "ERROR cluster: 7 worker nodes are unreachable: x1, x2, x3, x4 and 3 more. $ drover status --full");
     others.keySet().removeIf(name -> name.startsWith("x") && !name.equals("x5"));
     assertProblems(
-        "ERROR x5: x5 has been unreachable since 2026-02-28 22:00:00Z. Power it on if it is off, or else start its daemon. $ ssh x5 systemctl start drover");
+        "ERROR x5: x5 has been unreachable since 2026-02-28 22:00:00Z. Power it on if it is off, or else start its daemon; if it was reinstalled, give it new files with `drover cluster node replace` instead. $ ssh x5 systemctl start drover");
   }
 
   @Test

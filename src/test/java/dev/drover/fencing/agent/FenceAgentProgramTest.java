@@ -55,6 +55,13 @@ class FenceAgentProgramTest {
   }
 
   @Test
+  void asksPythonToOmitItsWarnings() {
+    installAgent(
+        "[ \"$PYTHONWARNINGS\" = ignore ] || echo DeprecationWarning >&2; echo refused >&2; exit 1");
+    assertEquals("refused", runOff(Map.of()).reason());
+  }
+
+  @Test
   void truncatesReason() {
     installAgent("i=0; while [ $i -lt 300 ]; do echo \"line $i\" >&2; i=$((i+1)); done; exit 1");
     String reason = runOff(Map.of()).reason();

@@ -84,6 +84,9 @@ class SecretsTest {
         "`db_secret` of n1 is `ge heim`|`db_secret` of n1 is `***`",
         "password_script=/bin/x port=2|password_script=/bin/x port=2",
         "the password is wrong|the password is wrong",
+        "from `/etc/n1.password`: expected a file|from `/etc/n1.password`: expected a file",
+        "`password`: geheim or else|`password`: *** or else",
+        "password: expected or else|password: *** or else",
       })
   void masksSettingsWithSecretNames(String text, String masked) {
     assertEquals(masked, Secrets.NONE.maskText(text));
