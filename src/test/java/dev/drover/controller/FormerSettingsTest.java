@@ -2,6 +2,8 @@ package dev.drover.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.controller.transition.ResourceCleanup;
+import java.util.Set;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.StopWaiver;
@@ -37,6 +39,8 @@ class FormerSettingsTest {
       CLUSTER
           .formatted("{primitive: jobs, agent: 'systemd:worker'}", "jobs")
           .replace("on: a", "on: b");
+
+  private static final String START_OF_NEW_NAME = "jobs on .: start succeeded.*";
 
   private static String with(String worker) {
     return CLUSTER.formatted(worker, "worker");
@@ -143,7 +147,7 @@ class FormerSettingsTest {
   }
 
   private static boolean hasStartedNewName(ControllerFixture fixture) {
-    return fixture.events.stream().anyMatch(line -> line.matches("jobs on b: start succeeded.*"));
+    return fixture.events.stream().anyMatch(line -> line.matches(START_OF_NEW_NAME));
   }
 
   @Test
@@ -164,6 +168,36 @@ class FormerSettingsTest {
 
     assertThat(fixture.pendingFencings).isEmpty();
     assertThat(hasStartedNewName(fixture)).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "b"})
+  void newResourceWaitsForACleanupAfterABlockedStop(String node) throws Exception {
+    ControllerFixture fixture =
+        ControllerFixture.settled(with(WORKER.replace("timeout: 100s", "on-fail: block")));
+    fixture.plannedResults.put("stop worker a", OperationResult.exited(1));
+
+    fixture.configure(RENAMED.replace("systemd:worker", "systemd:jobs").replace("on: b", "on: " + node));
+
+    assertThat(fixture.finishOperations().events).noneMatch(line -> line.matches(START_OF_NEW_NAME));
+    fixture.controller.changeStatus(
+        ResourceCleanup.of(fixture.controller.state(), Set.of("worker"), null),
+        "cleanup",
+        ControllerFixture.NOW);
+    assertThat(fixture.finishOperations().events).anyMatch(line -> line.matches(START_OF_NEW_NAME));
+    assertThat(fixture.pendingFencings).isEmpty();
+  }
+
+  @Test
+  void containerOfARemovedBundleKeepsItsTimeout() throws Exception {
+    ControllerFixture fixture =
+        ControllerFixture.settled(
+            CLUSTER.formatted("{bundle: box, container: {engine: docker, image: app}}", "box")
+                + "defaults: {operation: {timeout: 90s}}");
+
+    fixture.configure(WITHOUT_WORKER);
+
+    assertThat(fixture.lastAssignment("stop box-docker-0 a").call().timeoutMs()).isEqualTo(90_000);
   }
 
   @Test

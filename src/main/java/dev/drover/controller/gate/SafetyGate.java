@@ -1,5 +1,9 @@
 package dev.drover.controller.gate;
 
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.fact.OnFail;
+import dev.drover.model.status.FormerSettings;
+import dev.drover.model.config.OperationOptions;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.Claim;
@@ -77,7 +81,8 @@ public final class SafetyGate {
         boolean isSameInstance = claim != null && claim.resource().equals(wanted.resource());
         boolean isOtherInstance =
             claim != null && !isSameInstance && claim.primitive().equals(wanted.primitive());
-        if ((!isInvolved || isOtherInstance) && !isWaived(node, wanted, assessment, limits, now)) {
+        boolean isBlocked = claim != null && hasBlockedRemoval(claim, node, limits);
+        if ((!isInvolved || isOtherInstance || isBlocked) && !isWaived(node, wanted, assessment, limits, now)) {
           holders.add(holder);
           // Each numbered instance of a unique clone runs once.
           isInstanceTaken |= isSameInstance && !wanted.resource().equals(wanted.primitive());
@@ -115,6 +120,7 @@ public final class SafetyGate {
       boolean isSameService =
           claim.primitive().equals(primitive)
               || isRenamed(claim, wanted, node)
+              || (hasBlockedRemoval(claim, node, limits) && node.isNewSinceRemoval(primitive))
               || (isBeyondProbes(claim, primitive, node) && node.isNewSinceRemoval(primitive));
       // A node that is still in maintenance is left to people, and a migration adds no copy.
       boolean isLeftToPeople =
@@ -151,6 +157,23 @@ public final class SafetyGate {
   /** Whether the claim of a removed resource may be for the same service as another one. */
   static boolean isRenamed(Claim removed, Claim other, NodeFlags node) {
     return removed.isSameService(other) && node.isNewSinceRemoval(other.primitive());
+  }
+
+  /**
+   * Whether a removed resource has failed to stop, and no fencing follows because it was to block.
+   * Any new resource may be that service with other settings, which no probe would find.
+   */
+  private static boolean hasBlockedRemoval(Claim claim, NodeState node, ActivationLimits limits) {
+    return claim.evidence() == Claim.Evidence.FAILED
+        && !limits.isConfigured(claim.primitive())
+        && node.findHistory(claim.resource()).filter(SafetyGate::blocksAfterFailedStop).isPresent();
+  }
+
+  private static boolean blocksAfterFailedStop(ResourceHistory history) {
+    String response =
+        FormerSettings.of(history).optionsOf(Task.STOP).getOrDefault(OperationOptions.ON_FAIL, "");
+    return OnFail.parse(response).filter(OnFail.BLOCK::equals).isPresent()
+        && history.latestOperation().filter(last -> last.operation() == Task.STOP).isPresent();
   }
 
   /** Whether a claim on a node does not count, because nothing will ever release it. */

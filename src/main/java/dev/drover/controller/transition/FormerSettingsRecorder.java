@@ -1,6 +1,7 @@
 package dev.drover.controller.transition;
 
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ImpliedResourceOptions;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FormerSettings;
 import dev.drover.model.status.NodeState;
@@ -12,7 +13,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /** Stores the {@link FormerSettings} of the primitives that a new configuration gives up. */
 public final class FormerSettingsRecorder {
@@ -52,10 +52,10 @@ public final class FormerSettingsRecorder {
   private static Map<String, FormerSettings> findOutgoing(
       ClusterState state, Configuration next, Instant now) {
     Map<String, PrimitiveDefinition> successors = new HashMap<>();
-    new PrimitiveSettings(new ClusterState(next, state.status()), now)
+    PrimitiveSettings.withImplied(new ClusterState(next, state.status()), now)
         .primitives()
         .forEach(primitive -> successors.put(primitive.name(), primitive));
-    PrimitiveSettings present = new PrimitiveSettings(state, now);
+    PrimitiveSettings present = PrimitiveSettings.withImplied(state, now);
     Map<String, FormerSettings> outgoing = new HashMap<>();
     for (PrimitiveDefinition primitive : present.primitives()) {
       PrimitiveDefinition successor = successors.get(primitive.name());
@@ -70,8 +70,6 @@ public final class FormerSettingsRecorder {
   private static boolean keepsInstances(PrimitiveDefinition before, PrimitiveDefinition after) {
     return before.agent().equals(after.agent())
         && before.isInClone() == after.isInClone()
-        && Stream.of("globally-unique", "clone-node-max")
-            .allMatch(
-                name -> Objects.equals(before.options().get(name), after.options().get(name)));
+        && ImpliedResourceOptions.haveSameUniqueness(before.options(), after.options());
   }
 }

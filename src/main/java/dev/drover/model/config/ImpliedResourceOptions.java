@@ -1,5 +1,7 @@
 package dev.drover.model.config;
 
+import java.util.stream.Stream;
+import java.util.Objects;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,12 @@ public final class ImpliedResourceOptions {
     options.put("clone-node-max", Integer.toString(perNode));
     options.put("globally-unique", Boolean.toString(globallyUnique));
     return options;
+  }
+
+  /** Whether the options of two clones agree in all that decides if their instances are unique. */
+  public static boolean haveSameUniqueness(Map<String, String> one, Map<String, String> other) {
+    return Stream.of("globally-unique", "clone-node-max")
+        .allMatch(name -> Objects.equals(one.get(name), other.get(name)));
   }
 
   /**

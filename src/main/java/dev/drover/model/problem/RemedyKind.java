@@ -167,7 +167,7 @@ public enum RemedyKind {
       "if %1$s is off and will never return, you can continue without the changes that only it has",
       "drover stonith confirm --it-is-off --accept-data-loss %1$s"),
   CONFIRM_AFTER_LEADING_ALONE(
-      "bring %1$s back, or check that it is off and confirm that. Nothing is lost, unless someone has confirmed on %1$s that %2$s is off",
+      "bring %1$s back, or check that it is off and confirm that. Nothing is lost, unless someone has confirmed on %1$s that %2$s is off, or the disk of %2$s was restored from a backup",
       "drover stonith confirm --it-is-off --accept-data-loss %1$s"),
   CONFIRM_LOST_STATE(
       "if the copy of %1$s is lost for good, you can continue without the changes that %2$s lacks: power %1$s off, and confirm that on %2$s",

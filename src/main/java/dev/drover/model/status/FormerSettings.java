@@ -1,5 +1,6 @@
 package dev.drover.model.status;
 
+import dev.drover.model.config.OperationOptions;
 import dev.drover.model.config.StopWaiver;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
@@ -23,7 +24,7 @@ public record FormerSettings(Map<String, String> attributes) {
 
   private static final String PREFIX = "former-";
   private static final List<TaskName> TASKS = List.of(Task.STOP, Task.DEMOTE);
-  private static final List<String> OPERATION_OPTIONS = List.of("timeout", "on-fail");
+  private static final List<String> OPERATION_OPTIONS = List.of(OperationOptions.TIMEOUT, OperationOptions.ON_FAIL);
   private static final List<String> RESOURCE_OPTIONS =
       Stream.of(StopWaiver.values()).map(StopWaiver::option).toList();
 

@@ -1,5 +1,7 @@
 package dev.drover.scheduler.facts;
 
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.OperationOptions;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.StopWaiver;
@@ -25,15 +27,23 @@ public final class PrimitiveSettings {
 
   /** Reads all primitives except those in bundles, which run inside containers. */
   public PrimitiveSettings(ClusterState state, Instant now) {
+    this(
+        state,
+        state.configuration().resources().stream()
+            .filter(each -> each.kind() != ResourceKind.BUNDLE)
+            .toList(),
+        now);
+  }
+
+  /** Reads all primitives, including those that bundles and guest nodes imply. */
+  public static PrimitiveSettings withImplied(ClusterState state, Instant now) {
+    return new PrimitiveSettings(state, new ImpliedResources(state).resources(), now);
+  }
+
+  private PrimitiveSettings(ClusterState state, List<ResourceConfig> resources, Instant now) {
     Configuration configuration = state.configuration();
     nodes = new NodeTable(state, new ImpliedResources(state), now);
-    definitions =
-        new ResourceDefinitions(
-            configuration.resources().stream()
-                .filter(each -> each.kind() != ResourceKind.BUNDLE)
-                .toList(),
-            configuration.resourceDefaults(),
-            now);
+    definitions = new ResourceDefinitions(resources, configuration.resourceDefaults(), now);
     operations = new OperationFacts(configuration.operationDefaults(), now);
     parameters = new AgentParameterResolver(nodes, new OperationFacts(List.of(), now), now);
   }
@@ -54,10 +64,10 @@ public final class PrimitiveSettings {
   private Map<String, String> optionsToKeep(PrimitiveDefinition primitive, TaskName task) {
     Operation operation = operations.findOrCreate(primitive, task, 0);
     Map<String, String> options = new HashMap<>(operation.options());
-    options.put("timeout", operation.timeoutMs() + "ms");
+    options.put(OperationOptions.TIMEOUT, operation.timeoutMs() + "ms");
     // Whether a failed demotion may be ignored depends on options that are not kept.
     if (task == Task.DEMOTE && operation.onFail() == OnFail.IGNORE) {
-      options.remove("on-fail");
+      options.remove(OperationOptions.ON_FAIL);
     }
     return options;
   }

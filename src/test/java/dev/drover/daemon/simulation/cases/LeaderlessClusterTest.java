@@ -51,7 +51,7 @@ class LeaderlessClusterTest {
       cluster.machine("n1").reset();
       awaitProblem(
           cluster,
-          "n1 waits for n2, which may have continued while n1 was off",
+          "n1 led alone before it went down, and waits for n2",
           "drover stonith confirm --it-is-off --accept-data-loss n2");
       assertThat(cluster.status())
           .contains("Nodes and resources: unknown until there is a leader")
