@@ -17,8 +17,8 @@ Split brain:
     severity: [danger, broken]
     see: docs/two-members.md
     text: |-
-      A pair has `fencing-enabled: false`, or its first fencing level only cuts
-      off storage. When a member is lost, the other one waits for
+      A pair has `fencing-enabled: false`, or its first fencing level leaves
+      the power on. When a member is lost, the other one waits for
       `drover stonith confirm`. If two nodes have a witness, state it in the file
       with `witnesses: [NAME]`, or in a CIB with the cluster option
       `x-drover-witnesses`. If services are marked as safe to run twice, the
@@ -115,8 +115,24 @@ Fencing devices:
   fencing-only-observes:
     severity: [danger]
     text: |-
-      The only devices of a node are `fence_kdump` or `fence_heuristics_ping`,
-      which turn nothing off.
+      A device that only observes, such as `fence_heuristics_ping`, shares no
+      level with one that fences, so it is never used. Or a node depends on
+      `fence_kdump` alone, which succeeds only after a crash of its kernel.
+  fencing-leaves-services:
+    severity: [danger]
+    see: docs/fencing.md
+    text: |-
+      A device such as `fence_scsi` leaves a node running, and no device in its
+      level cuts the power. An address, a signer or another service without a
+      disk can then run twice. Suppress this finding if each service that it names
+      is harmless without the storage or network that the device cuts off.
+  fencing-needs-host:
+    severity: [danger]
+    see: docs/fencing.md
+    text: |-
+      Every way of fencing a virtual machine needs its hypervisor, as `fence_pve`
+      and `fence_virsh` do. When the host fails, nothing can confirm that its
+      guest is off. Add a witness, and make `watchdog` the last level.
   fencing-shares-power:
     severity: [danger]
     text: |-
@@ -417,6 +433,11 @@ Health:
     text: |-
       A health check has `role: Promoted`, but its resource is in no promotable
       clone.
+  check-asks-floating-address:
+    text: |-
+      A health check of a clone connects to an address that the cluster moves. A
+      broken backup then passes, and a failure of the active instance restarts all
+      of them. Let each instance check itself, on `127.0.0.1`.
   check-failures-expire:
     text: |-
       `failure-timeout` is so short that a failure can expire before the health

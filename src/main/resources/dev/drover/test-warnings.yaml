@@ -129,7 +129,6 @@ Results that a running cluster may not have:
     text: |-
       One of the following applies:
 
-      - A pair fences with an agent that only switches ports.
       - A node loses power during a delay that `priority-fencing-power-check`
         would end.
       - A service starts on a remote or guest node without quorum.

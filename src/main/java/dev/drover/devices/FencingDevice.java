@@ -3,6 +3,7 @@ package dev.drover.devices;
 import dev.drover.devices.FencingDevice.DeviceDelay;
 import dev.drover.devices.FencingDevice.DeviceHosts;
 import dev.drover.devices.FencingDevice.HostCheck;
+import dev.drover.model.fact.FenceAgentKind;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -17,9 +18,19 @@ import org.jspecify.annotations.Nullable;
  * @param id the name of the resource
  * @param agent the name of the program, such as {@code fence_ipmilan}
  * @param parameters the parameters for the agent, which may contain passwords
+ * @param kind what the agent does to a node
  */
 public record FencingDevice(
-    String id, String agent, Map<String, String> parameters, DeviceOptions options) {
+    String id,
+    String agent,
+    Map<String, String> parameters,
+    DeviceOptions options,
+    FenceAgentKind kind) {
+  /** Returns the devices whose success can count as fencing. */
+  public static List<FencingDevice> withoutObservers(List<FencingDevice> devices) {
+    return devices.stream().filter(device -> !device.kind().onlyObserves()).toList();
+  }
+
   /** Omits the parameters, which may contain passwords. */
   @Override
   public String toString() {

@@ -12,6 +12,7 @@ import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.configuration.OptionMistake;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.HostParameterParser;
+import dev.drover.model.fact.FenceAgentKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,7 +57,8 @@ public final class FencingDeviceReader {
             id,
             agent,
             new TreeMap<>(splitParameters.agentParameters()),
-            new FencingDeviceReader(splitParameters).parseOptions());
+            new FencingDeviceReader(splitParameters).parseOptions(),
+            FenceAgentKind.of(agent));
     return new ParsedDevice(device, List.copyOf(splitParameters.problems()));
   }
 

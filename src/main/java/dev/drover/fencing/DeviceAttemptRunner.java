@@ -8,6 +8,7 @@ import dev.drover.fencing.FencingResult.DeviceAttempt;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
 import dev.drover.fencing.agent.FenceAgentMetadata;
 import dev.drover.fencing.device.DeviceRunner;
+import dev.drover.model.fact.FenceAgentKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,16 +41,11 @@ final class DeviceAttemptRunner {
               .actionName(FenceAgentAction.REBOOT)
               .equals(FenceAgentAction.OFF.apiName());
       return new DeviceCapabilities(
-          metadata.cutsPower() && !rebootTurnsOff,
+          metadata.cutsPower(device.kind()) && !rebootTurnsOff,
           metadata.requiresUnfencing() || device.options().requiresUnfencing(),
           metadata.supports(FenceAgentAction.ON) && !rebootTurnsOff);
     }
   }
-
-  /**
-   * Only detects that the node's kernel has crashed and that another kernel writes the memory dump.
-   */
-  private static final String KDUMP_AGENT = "fence_kdump";
 
   private final FencingRequest request;
   private final CallPermit permit;
@@ -157,12 +153,12 @@ final class DeviceAttemptRunner {
   }
 
   static CompletableFuture<Boolean> cutsPower(FencingDevice device, DeviceRunner runner) {
-    if (device.agent().equals(KDUMP_AGENT)) {
+    if (device.kind() == FenceAgentKind.CRASH_DUMP) {
       return CompletableFuture.completedFuture(true);
     }
     return runner
         .metadata(device)
-        .thenApply(FenceAgentMetadata::cutsPower)
+        .thenApply(metadata -> metadata.cutsPower(device.kind()))
         .exceptionally(failure -> false);
   }
 

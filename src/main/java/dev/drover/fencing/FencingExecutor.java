@@ -167,7 +167,7 @@ public final class FencingExecutor {
     CompletableFuture<Boolean> hasDevice =
         CompletableFuture.completedFuture(
             !currentConfiguration.topology().levelsFor(node).isEmpty());
-    for (FencingDevice device : currentConfiguration.devices()) {
+    for (FencingDevice device : FencingDevice.withoutObservers(currentConfiguration.devices())) {
       if (excludedDevices.contains(device.id())) {
         continue;
       }
@@ -180,11 +180,13 @@ public final class FencingExecutor {
     return hasDevice;
   }
 
-  /** Checks whether there are devices, and all of them cut power. The future never fails. */
+  /**
+   * Checks whether there are devices that fence, and all of them cut power. The future never fails.
+   */
   public CompletableFuture<Boolean> hasOnlyPowerDevices() {
     List<FencingDevice> devices;
     synchronized (this) {
-      devices = configuration.devices();
+      devices = FencingDevice.withoutObservers(configuration.devices());
     }
     CompletableFuture<Boolean> allCutPower = CompletableFuture.completedFuture(!devices.isEmpty());
     for (FencingDevice device : devices) {
@@ -196,8 +198,8 @@ public final class FencingExecutor {
   }
 
   /**
-   * Checks whether a node has a fencing level whose devices all cut its power. Without levels, one
-   * such device is enough. The future never fails.
+   * Checks whether a node has a fencing level whose devices all cut its power, apart from those
+   * that only observe. Without levels, one such device is enough. The future never fails.
    *
    * @param chosenLevels the levels that rules have chosen; null to use the configured ones
    * @param excludedDevices the devices that must not be used
@@ -217,26 +219,30 @@ public final class FencingExecutor {
     Map<String, CompletableFuture<Boolean>> lookups = new LinkedHashMap<>();
     current.devices().stream()
         .filter(device -> !excludedDevices.contains(device.id()))
-        .forEach(device -> lookups.put(device.id(), cutsPower(device, node, timeout)));
-    Predicate<String> isPowerDevice = id -> lookups.containsKey(id) && lookups.get(id).join();
+        .forEach(device -> lookups.put(device.id(), suitsPowerLevel(device, node, timeout)));
+    Predicate<String> suits = id -> lookups.containsKey(id) && lookups.get(id).join();
+    Predicate<String> fences =
+        id -> current.findDevice(id).filter(device -> !device.kind().onlyObserves()).isPresent();
     return CompletableFuture.allOf(lookups.values().toArray(CompletableFuture<?>[]::new))
         .thenApply(
             ended ->
                 levels.isEmpty()
-                    ? lookups.keySet().stream().anyMatch(isPowerDevice)
+                    ? lookups.keySet().stream().anyMatch(suits.and(fences))
                     : levels.stream()
                         .anyMatch(
-                            level -> !level.isEmpty() && level.stream().allMatch(isPowerDevice)));
+                            level ->
+                                level.stream().anyMatch(fences) && level.stream().allMatch(suits)));
   }
 
-  private CompletableFuture<Boolean> cutsPower(
+  private CompletableFuture<Boolean> suitsPowerLevel(
       FencingDevice device, String node, Duration timeout) {
     return runner
         .metadata(device)
         .thenCombine(
             targetCheck.check(device, node, timeout),
             (metadata, target) ->
-                metadata.cutsPower() && (target.canFence() || !target.isCertain()))
+                (device.kind().onlyObserves() || metadata.cutsPower(device.kind()))
+                    && (target.canFence() || !target.isCertain()))
         .exceptionally(failure -> false);
   }
 

@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 
 /** Tries fencing levels and devices in order until a request succeeds or none is left. */
 final class FencingProcedure {
+  private static final String ONLY_OBSERVES =
+      "it only observes, and shares no level with a device that fences";
+
   private final String localNode;
   private final FencingConfiguration configuration;
   private final TargetCheck targetCheck;
@@ -52,7 +55,7 @@ final class FencingProcedure {
     if (!request.action().isFencing()) {
       return CompletableFuture.completedFuture(Certainty.SUCCEEDED);
     }
-    return allSucceed(usedDevices, attempts::cutsPower)
+    return allSucceed(FencingDevice.withoutObservers(usedDevices), attempts::cutsPower)
         .thenApply(cutPower -> cutPower ? Certainty.SUCCEEDED : Certainty.ISOLATED);
   }
 
@@ -106,6 +109,12 @@ final class FencingProcedure {
   }
 
   private CompletableFuture<Boolean> runTogether(List<FencingDevice> devices) {
+    // Every fencing passes here, whichever levels the configuration or the rules have chosen.
+    if (request.action().isFencing() && FencingDevice.withoutObservers(devices).isEmpty()) {
+      devices.forEach(
+          device -> attempts.recordSkipped(device.id(), request.action(), ONLY_OBSERVES));
+      return CompletableFuture.completedFuture(false);
+    }
     usedDevices = devices;
     if (!attempts.beginLevel(devices)) {
       return CompletableFuture.completedFuture(false);

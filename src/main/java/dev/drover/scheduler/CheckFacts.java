@@ -1,5 +1,6 @@
 package dev.drover.scheduler;
 
+import dev.drover.format.configuration.CheckEndpoint;
 import dev.drover.model.AgentId;
 import dev.drover.model.Score;
 import dev.drover.model.config.CheckConfig;
@@ -147,7 +148,8 @@ final class CheckFacts {
             CheckConfig.NODE_AGENT.equals(primitive.agent()),
             !check.appliesTo(false),
             grace.plus(failingRuns).toMillis(),
-            !check.advancesWithin().isZero() && !isShared(check.attribute())));
+            !check.advancesWithin().isZero() && !isShared(check.attribute()),
+            CheckEndpoint.find(check).map(CheckEndpoint::host).orElse("")));
   }
 
   private boolean isShared(@Nullable String attribute) {

@@ -264,6 +264,7 @@ final class DecisionStages {
   private FencingDeviceAccess chooseFencingDevices() {
     NodeTable nodes = decisionInput.nodes();
     FencingDeviceAccess access = FencingDeviceFacts.readAccess(session, state, nodes);
+    session.insertAll(FencingDeviceFacts.nodesWithOnlyObservingLevels(state, nodes, now));
     session.insertAll(FencingDeviceFacts.nodesWithoutUsableDevice(access, state, nodes, now));
     session.insertAll(FencingDeviceFacts.nodesWithoutWatchdogLevel(state, nodes, now));
     session.fireStage(FENCE);

@@ -7,6 +7,7 @@ import dev.drover.devices.FencingTopology;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.FencingTargetOptions;
+import dev.drover.model.config.FencingTargetOptions.FencingCoverage;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.fact.DeviceForNode;
 import dev.drover.model.fact.FencingLevelTarget;
@@ -22,6 +23,7 @@ import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import dev.drover.scheduler.facts.NodeTable.NodeEntry;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,6 +46,7 @@ final class FencingCheckFacts {
   private final Configuration configuration;
   private final LocationRuleContext context;
   private final FencingTopology topology;
+  private final FencingCoverage coverage;
   private final Map<String, FencingTargetOptions> devices = new LinkedHashMap<>();
   private final Set<String> devicesInLevels = new HashSet<>();
   private final List<Object> facts = new ArrayList<>();
@@ -52,6 +55,7 @@ final class FencingCheckFacts {
     this.configuration = state.configuration();
     this.context = context;
     this.topology = FencingTopologyBuilder.build(state, now);
+    this.coverage = FencingCoverage.of(configuration);
     FencingTargetOptions.allOf(configuration).forEach(device -> devices.put(device.id(), device));
     topology.levels().forEach(level -> devicesInLevels.addAll(level.devices()));
   }
@@ -67,6 +71,7 @@ final class FencingCheckFacts {
     List<String> capable =
         devices.values().stream()
             .filter(device -> device.mayFence(node.name()))
+            .sorted(Comparator.comparing(device -> device.kind().onlyObserves()))
             .map(FencingTargetOptions::id)
             .toList();
     List<List<String>> levels =
@@ -76,9 +81,14 @@ final class FencingCheckFacts {
             .map(Configuration.FencingLevel::index)
             .toList();
     boolean isShared = !configured.isEmpty() && indexes.isEmpty();
+    // A suggested command must not give a device that only observes a level of its own.
+    List<List<String>> tried =
+        configured.isEmpty()
+            ? levels.stream().filter(level -> !coverage.onlyObserves(level)).toList()
+            : configured;
     facts.add(
         new FencingSequence(
-            node.name(), levels, indexes, !isShared && !configuration.endsWithWatchdog(levels)));
+            node.name(), tried, indexes, !isShared && !configuration.endsWithWatchdog(levels)));
     for (int i = 0; i < levels.size(); i++) {
       for (String name : levels.get(i)) {
         if (configuration.isWatchdog(name)) {

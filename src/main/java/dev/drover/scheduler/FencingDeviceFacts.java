@@ -6,6 +6,7 @@ import dev.drover.model.config.FencingTargetOptions.FencingCoverage;
 import dev.drover.model.fact.BannedFencingDevice;
 import dev.drover.model.fact.DisabledFencingDevice;
 import dev.drover.model.fact.LevelsWithoutWatchdog;
+import dev.drover.model.fact.NoFencingDevice;
 import dev.drover.model.fact.NoUsableFencingDevice;
 import dev.drover.model.plan.FencingDeviceAccess;
 import dev.drover.model.status.ClusterState;
@@ -52,6 +53,27 @@ final class FencingDeviceFacts {
     return facts;
   }
 
+  /** Finds the nodes that have a device, but whose levels name only devices that observe. */
+  static List<NoFencingDevice> nodesWithOnlyObservingLevels(
+      ClusterState state, NodeTable nodes, Instant now) {
+    if (state.configuration().fencingLevels().isEmpty()) {
+      return List.of();
+    }
+    FencingCoverage coverage = FencingCoverage.of(state.configuration());
+    FencingTopology topology = FencingTopologyBuilder.build(state, now);
+    List<NoFencingDevice> facts = new ArrayList<>();
+    for (NodeTable.NodeEntry node : nodes.entries()) {
+      List<List<String>> levels = topology.levelsFor(node.name());
+      if (node.kind() != NodeKind.GUEST
+          && coverage.covers(node.name())
+          && !levels.isEmpty()
+          && levels.stream().allMatch(coverage::onlyObserves)) {
+        facts.add(new NoFencingDevice(node.id()));
+      }
+    }
+    return facts;
+  }
+
   static List<NoUsableFencingDevice> nodesWithoutUsableDevice(
       FencingDeviceAccess access, ClusterState state, NodeTable nodes, Instant now) {
     if (access.equals(FencingDeviceAccess.UNRESTRICTED)) {
@@ -70,6 +92,10 @@ final class FencingDeviceFacts {
         continue;
       }
       List<List<String>> levels = topology.levelsFor(target);
+      if (!levels.isEmpty() && levels.stream().allMatch(access.coverage()::onlyObserves)) {
+        // Enabling a device would not help this node.
+        continue;
+      }
       if (members.stream()
           .filter(member -> members.size() == 1 || !member.equals(target))
           .allMatch(member -> access.prevents(member, target, levels))) {

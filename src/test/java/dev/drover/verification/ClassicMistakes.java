@@ -37,7 +37,7 @@ final class ClassicMistakes {
   private ClassicMistakes() {}
 
   static Stream<Case> cases() {
-    return Stream.of(targets(), levels(), disks(), parameters(), health(), commands())
+    return Stream.of(targets(), levels(), agentKinds(), disks(), parameters(), health(), commands())
         .flatMap(List::stream);
   }
 
@@ -78,6 +78,46 @@ final class ClassicMistakes {
             .unless(ofA("pcmk_host_argument: ip"))
             .unless(new ParameterMistake("off-a", "ipadr", false, "")),
         reports("fencing-only-observes", "a", "fence_apc => fence_kdump").unless(OUTLET));
+  }
+
+  private static List<Case> agentKinds() {
+    String ping = primitive("gate", "stonith:fence_heuristics_ping", "pcmk_host_list: a");
+    String separate =
+        "fencing: [{node: a, level: 1, devices: [off-a]}, {node: a, level: 2, devices: [gate]}]";
+    String storage = "fence_apc => fence_mpath";
+    String proxmox = "fence_apc => fence_pve";
+    return List.of(
+        reports("fencing-only-observes", "a", ping).unless(level(1, "gate, off-a")),
+        reports("fencing-only-observes", "a", ping, separate).unless(NO_FENCING),
+        reports("fencing-only-observes", "a", "fence_apc => fence_crosslink")
+            .butNot("fence_apc => fence_unheard_of"),
+        reports("no-fencing-device", "a", "fence_apc => fence_heuristics_ping").unless(WATCHDOG),
+        reports("no-fencing-device", "a", ping, level(1, "gate")).unless("[gate] => [gate, off-a]"),
+        reports("fencing-shares-power", "a", IPMI, ping, separate).unless("heuristics_ping => eps"),
+        reports("fencing-needs-host", "a", proxmox)
+            .unless(OUTLET)
+            .unless(
+                WATCHDOG,
+                "fencing: [{node: a, level: 1, devices: [off-a]}, {node: a, level: 2, devices: [watchdog]}]"),
+        reports("fencing-needs-host", "a", "fence_apc => fence_virsh", ping, WATCHDOG)
+            .unless("virsh => aws"),
+        reports("fencing-leaves-services", "off-a", storage)
+            .unless(OUTLET, level(1, "off-a, pdu"))
+            .unless(DISK, "{colocate: db-clone, with: data, score: INFINITY}"),
+        reports("pair-never-fails-over", "off-a", "fence_apc => fence_brocade")
+            .unless("brocade => pve"),
+        reports("parameter-missing", "off-a", proxmox, ofA("pve_node_auto: 1"))
+            .unless(ofA("password_script: /bin/secret")),
+        reports("parameter-missing", "off-a", proxmox, ofA("password_script: /bin/secret"))
+            .unless(ofA("pve_node: host1")),
+        reports("parameter-invalid", "off-a", proxmox).unless(ofA("plug: 101")),
+        reports(
+                "check-asks-floating-address",
+                "db",
+                VIP,
+                "primitive: db => primitive: db\n      checks: {up: {http: 'http://192.0.2.10/up'}}")
+            .unless("//192.0.2.10 => //127.0.0.1")
+            .unless("/up' => /up', role: Promoted"));
   }
 
   private static List<Case> levels() {

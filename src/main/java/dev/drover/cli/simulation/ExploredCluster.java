@@ -26,6 +26,7 @@ import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.AgentId;
 import dev.drover.model.NodeKind;
 import dev.drover.model.config.Secrets;
+import dev.drover.model.fact.FenceAgentKind;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationRecord;
@@ -213,10 +214,8 @@ record ExploredCluster(
 
   private static boolean leavesPower(AgentId agent, LocalAgents agents) {
     try {
-      // A machine that writes a crash dump counts as off.
-      return !agent.type().equals("fence_kdump")
-          && agents.isInstalled(agent)
-          && !new FenceAgentMetadata(agents.readMetadata(agent)).cutsPower();
+      return agents.isInstalled(agent)
+          && !new FenceAgentMetadata(agents.readMetadata(agent)).cutsPower(FenceAgentKind.UNKNOWN);
     } catch (InvalidMetadataException unknown) {
       return false;
     }

@@ -3,6 +3,7 @@ package dev.drover.fencing.agent;
 import dev.drover.devices.FenceAgentAction;
 import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.AgentMetadata.Flag;
+import dev.drover.model.fact.FenceAgentKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,10 +52,10 @@ public record FenceAgentMetadata(AgentMetadata declared) {
 
   /**
    * Checks whether the agent switches a node's power. According to the FenceAgentAPI, an agent that
-   * only isolates nodes from their storage has no reboot action.
+   * only isolates nodes from their storage has no reboot action. Some that switch nothing have one.
    */
-  public boolean cutsPower() {
-    return supports(FenceAgentAction.REBOOT);
+  public boolean cutsPower(FenceAgentKind kind) {
+    return supports(FenceAgentAction.REBOOT) && !kind.leavesPower();
   }
 
   /**

@@ -132,13 +132,14 @@ public final class PowerStatusQueries {
     for (FencingDevice device : devices) {
       CompletableFuture<FenceAgentMetadata> metadata = metadataCache.metadata(device.agent());
       hasPowerDevice =
-          hasPowerDevice.thenCombine(metadata, (found, agent) -> found || agent.cutsPower());
+          hasPowerDevice.thenCombine(
+              metadata, (found, agent) -> found || agent.cutsPower(device.kind()));
       answer =
           answer.thenCompose(
               before ->
                   metadata.thenCompose(
                       agent ->
-                          before.kind() == expected && agent.cutsPower()
+                          before.kind() == expected && agent.cutsPower(device.kind())
                               ? question.apply(device, agent)
                               : CompletableFuture.completedFuture(before)));
     }

@@ -1,5 +1,7 @@
 package dev.drover.model.config;
 
+import dev.drover.model.AgentId;
+import dev.drover.model.fact.FenceAgentKind;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,16 +18,19 @@ import org.jspecify.annotations.Nullable;
  * @param hostList {@code pcmk_host_list}; empty if it is not set
  * @param hostMap {@code pcmk_host_map}; empty if it is not set
  * @param hostCheck {@code pcmk_host_check}; null if it is not set
+ * @param kind what the device's agent does to a node
  */
 public record FencingTargetOptions(
-    String id, String hostList, String hostMap, @Nullable String hostCheck) {
+    String id, String hostList, String hostMap, @Nullable String hostCheck, FenceAgentKind kind) {
   /** Reads the options from the device's parameters. */
   public static FencingTargetOptions of(ResourceConfig device) {
+    AgentId agent = device.agent();
     return new FencingTargetOptions(
         device.id(),
         parameterOrEmpty(device, "pcmk_host_list"),
         parameterOrEmpty(device, "pcmk_host_map"),
-        parameter(device, "pcmk_host_check"));
+        parameter(device, "pcmk_host_check"),
+        agent == null ? FenceAgentKind.UNKNOWN : FenceAgentKind.of(agent.type()));
   }
 
   /** Returns {@code pcmk_delay_max} of a device; empty if it is not set. */
@@ -55,13 +60,10 @@ public record FencingTargetOptions(
 
   /** Returns the devices that are known to leave a node its power, without asking their agents. */
   public static List<FencingTargetOptions> isolating(Configuration configuration) {
-    Stream<FencingTargetOptions> forStorage =
-        configuration
-            .allResources()
-            .filter(each -> each.agent() != null && each.agent().isFenceDevice())
-            .filter(each -> String.valueOf(each.agent()).matches("stonith:fence_(scsi|mpath)"))
-            .map(FencingTargetOptions::of);
-    return Stream.concat(providingUnfencing(configuration).stream(), forStorage)
+    Stream<FencingTargetOptions> byAgent =
+        allOf(configuration).stream().filter(device -> device.kind() == FenceAgentKind.ISOLATION);
+    return Stream.concat(providingUnfencing(configuration).stream(), byAgent)
+        .filter(device -> !device.kind().onlyObserves())
         .distinct()
         .toList();
   }
@@ -111,13 +113,20 @@ public record FencingTargetOptions(
    *
    * @param devicesForAll the devices that may fence any node
    * @param devicesByNode the devices that name a node, by its name in lower case
+   * @param observers the devices that only observe, and therefore cover no node
    */
-  public record FencingCoverage(Set<String> devicesForAll, Map<String, Set<String>> devicesByNode) {
+  public record FencingCoverage(
+      Set<String> devicesForAll, Map<String, Set<String>> devicesByNode, Set<String> observers) {
     /** Combines all fencing devices of a configuration. */
     public static FencingCoverage of(Configuration configuration) {
       Set<String> forAll = new HashSet<>();
       Map<String, Set<String>> byNode = new HashMap<>();
+      Set<String> observers = new HashSet<>();
       for (FencingTargetOptions device : allOf(configuration)) {
+        if (device.kind().onlyObserves()) {
+          observers.add(device.id());
+          continue;
+        }
         device
             .hosts()
             .forEach(
@@ -126,7 +135,12 @@ public record FencingTargetOptions(
           forAll.add(device.id());
         }
       }
-      return new FencingCoverage(forAll, byNode);
+      return new FencingCoverage(forAll, byNode, observers);
+    }
+
+    /** Returns whether a level fences nothing, because all its devices only observe. */
+    public boolean onlyObserves(List<String> level) {
+      return !level.isEmpty() && observers.containsAll(level);
     }
 
     /** Returns whether a device can fence a node, or may be able to. */

@@ -52,6 +52,11 @@ public record ConfiguredAgent(
     return name.equals("check:node") || name.startsWith("ocf:pacemaker:Health");
   }
 
+  /** What the agent does to a node, if it is a fence agent. */
+  public FenceAgentKind fencingKind() {
+    return FenceAgentKind.of(type);
+  }
+
   /** Whether the agent mounts a file system whose type only one node may mount at a time. */
   public boolean mountsExclusively() {
     return type.equals("Filesystem")

@@ -14,6 +14,7 @@ import dev.drover.model.contract.Stage;
  *     fails, if the service hangs from the beginning
  * @param failsOnAnyStall whether the check has {@code advances-within}, and cannot compare its
  *     value with those of other nodes
+ * @param host the name or address to which the check connects; empty if it runs a command
  */
 @InputFact(from = Stage.VERIFY)
 public record ConfiguredCheck(
@@ -22,4 +23,16 @@ public record ConfiguredCheck(
     boolean aboutNode,
     boolean promotedOnly,
     long failsWithinMs,
-    boolean failsOnAnyStall) {}
+    boolean failsOnAnyStall,
+    String host) {
+  /** Describes a check that runs a command. */
+  public ConfiguredCheck(
+      String resource,
+      String name,
+      boolean aboutNode,
+      boolean promotedOnly,
+      long failsWithinMs,
+      boolean failsOnAnyStall) {
+    this(resource, name, aboutNode, promotedOnly, failsWithinMs, failsOnAnyStall, "");
+  }
+}

@@ -18,7 +18,8 @@ public record FencingDeviceAccess(
     FencingCoverage coverage, Set<String> disabled, Map<String, Set<String>> bannedByNode) {
   /** Every node may use every device. */
   public static final FencingDeviceAccess UNRESTRICTED =
-      new FencingDeviceAccess(new FencingCoverage(Set.of(), Map.of()), Set.of(), Map.of());
+      new FencingDeviceAccess(
+          new FencingCoverage(Set.of(), Map.of(), Set.of()), Set.of(), Map.of());
 
   /**
    * Returns the devices that one node does not use for a target. Bans do not apply if the node is
@@ -44,7 +45,9 @@ public record FencingDeviceAccess(
     }
     return levels.isEmpty()
         ? !coverage.coversWithout(target, excluded)
-        : levels.stream().noneMatch(level -> Collections.disjoint(level, excluded));
+        : levels.stream()
+            .noneMatch(
+                level -> Collections.disjoint(level, excluded) && !coverage.onlyObserves(level));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.drover.scheduler.explanation;
 
 import dev.drover.model.NodeKind;
 import dev.drover.model.config.FencingTargetOptions;
+import dev.drover.model.config.FencingTargetOptions.FencingCoverage;
 import dev.drover.model.fact.AnyManagedResource;
 import dev.drover.model.fact.CanBeFenced;
 import dev.drover.model.fact.ClusterOption;
@@ -34,6 +35,7 @@ import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -192,9 +194,12 @@ final class FencingExplainer {
     List<String> usable = new ArrayList<>(findListingDevices(node));
     usable.removeIf(device -> excluded.stream().allMatch(each -> each.contains(device)));
     List<List<String>> levels = findLevels(node);
-    return levels.isEmpty()
-        ? usable
-        : levels.stream().filter(usable::containsAll).flatMap(List::stream).distinct().toList();
+    List<String> tried =
+        levels.isEmpty()
+            ? usable
+            : levels.stream().filter(usable::containsAll).flatMap(List::stream).distinct().toList();
+    Set<String> observers = FencingCoverage.of(context.trace.state().configuration()).observers();
+    return tried.stream().filter(device -> !observers.contains(device)).toList();
   }
 
   private List<Reason> explainMissingDevice(NodeAssessment node) {
@@ -216,6 +221,8 @@ final class FencingExplainer {
         }
       } else if (policy().deviceAccess().disabled().contains(id)) {
         reasons.add(Topic.DEVICE_DISABLED.of(id));
+      } else if (device.kind().onlyObserves()) {
+        reasons.add(Topic.DEVICE_OBSERVES.of(id));
       } else if (inLevels.isEmpty()
           || policy().deviceAccess().bannedByNode().values().stream()
               .anyMatch(banned -> banned.contains(id))) {

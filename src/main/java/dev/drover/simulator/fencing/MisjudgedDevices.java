@@ -4,9 +4,9 @@ import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.fact.FenceAgentKind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -18,16 +18,12 @@ public final class MisjudgedDevices {
   public static final String HINT =
       "add a witness or a device that cuts power, or give the device the option `provides: unfencing`";
 
-  /** The agents of the package fence-agents that switch ports of a network, and cannot reboot. */
-  private static final Set<String> PORT_AGENTS =
-      Set.of("fence_brocade", "fence_cisco_mds", "fence_ifmib", "fence_sanbox2");
-
   private MisjudgedDevices() {}
 
   /**
    * Describes each such device in a sentence without a full stop.
    *
-   * @param leavesPower recognizes further agents, such as by their metadata
+   * @param leavesPower judges an unknown agent by its metadata
    */
   public static List<String> describe(Configuration configuration, Predicate<AgentId> leavesPower) {
     List<String> known =
@@ -40,7 +36,8 @@ public final class MisjudgedDevices {
       if (agent != null
           && agent.isFenceDevice()
           && !known.contains(device.id())
-          && (PORT_AGENTS.contains(agent.type()) || leavesPower.test(agent))) {
+          && FenceAgentKind.of(agent.type()) == FenceAgentKind.UNKNOWN
+          && leavesPower.test(agent)) {
         sentences.add(
             "`%s` cuts power in the simulation, but %s cannot reboot a machine, so a real pair does not fail over with it"
                 .formatted(device.id(), agent.type()));

@@ -86,7 +86,8 @@ public final class SimulatedDevices implements FenceAgent, TaskTimer {
       FencingDevice device = parsed.device();
       devices.put(device.id(), device);
       // A call names only its agent, so each device gets one of its own name.
-      renamed.add(new FencingDevice(device.id(), device.id(), Map.of(), device.options()));
+      renamed.add(
+          new FencingDevice(device.id(), device.id(), Map.of(), device.options(), device.kind()));
     }
     var metadata = new FenceAgentMetadataCache(this, (device, text) -> metadata(device, state));
     var runner = new DeviceRunner(this, metadata, this);

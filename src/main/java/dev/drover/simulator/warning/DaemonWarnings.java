@@ -8,9 +8,6 @@ import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.cluster.FencingAttempt;
 import dev.drover.simulator.cluster.PerformedAction;
-import dev.drover.simulator.fencing.MisjudgedDevices;
-import dev.drover.simulator.scenario.Scenario;
-import dev.drover.simulator.scenario.Scenario.QuorumRule;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
 import dev.drover.simulator.scenario.ScenarioWarning;
 import dev.drover.simulator.scenario.ScenarioWarning.Kind;
@@ -28,15 +25,9 @@ final class DaemonWarnings {
 
   private DaemonWarnings() {}
 
-  static List<ScenarioWarning> find(Scenario scenario, List<StepReport> steps) {
+  static List<ScenarioWarning> find(List<StepReport> steps) {
     List<ScenarioWarning> warnings = new ArrayList<>();
     for (StepReport step : steps) {
-      if (scenario.quorumRule() == QuorumRule.PAIR
-          && step.trace().fencings().stream().anyMatch(FencingAttempt::hasSucceeded)) {
-        // A test has the same result on every machine, so it reads no metadata.
-        MisjudgedDevices.describe(step.configuration(), agent -> false)
-            .forEach(problem -> warnings.add(warn(step, problem, MisjudgedDevices.HINT)));
-      }
       findLatePowerLoss(step).ifPresent(warnings::add);
       findStartWithoutLeader(step).ifPresent(warnings::add);
     }

@@ -40,7 +40,7 @@ public final class ScenarioWarnings {
     warnings.addAll(IdleEventWarnings.find(scenario, steps));
     warnings.addAll(ModelWarnings.find(scenario, steps));
     warnings.addAll(ClockWarnings.find(steps));
-    warnings.addAll(DaemonWarnings.find(scenario, steps));
+    warnings.addAll(DaemonWarnings.find(steps));
     Set<Expectation> reportedPermanent = new HashSet<>();
     for (int index = 0; index < steps.size(); index++) {
       for (ExpectationResult result : steps.get(index).expectationResults()) {

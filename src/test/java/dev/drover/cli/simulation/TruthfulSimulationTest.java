@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests what {@code why}, {@code simulate} and {@code test} say where a simple answer would
@@ -73,10 +74,12 @@ class TruthfulSimulationTest {
     }
   }
 
-  @Test
-  void warnsOfADeviceThatCutsNoPower() throws IOException {
-    String scenario = PAIR.formatted("", "when: [{loses-power: a}]").replace("ipmilan", "brocade");
-    assertThat(output(scenario, "test")).contains("fence_brocade cannot reboot");
+  @ParameterizedTest
+  @ValueSource(strings = {"brocade", "heuristics_ping"})
+  void pairDoesNotTakeOverByADeviceThatCutsNoPower(String agent) throws IOException {
+    String step = "{when: [{loses-power: a}], then: [{stopped: web}]}";
+    assertThat(output(PAIR.formatted("", step).replace("ipmilan", agent), "test"))
+        .contains("1 scenario passed");
   }
 
   @Test

@@ -69,7 +69,7 @@ class FencingDispatcherTest {
   void onlyMembersWithAUsableDeviceTakeTurns() {
     access =
         new FencingDeviceAccess(
-            new FencingCoverage(Set.of(), Map.of("d", Set.of("ipmi", "pdu", "old"))),
+            new FencingCoverage(Set.of(), Map.of("d", Set.of("ipmi", "pdu", "old")), Set.of()),
             Set.of("old"),
             Map.of("a", Set.of("pdu"), "b", Set.of("ipmi", "pdu")));
     FencingDispatcher fencingDispatcher = dispatcher("a", "b", "c", "d");
@@ -89,7 +89,7 @@ class FencingDispatcherTest {
   void banDoesNotKeepTheLastMemberFromFencingItself() {
     access =
         new FencingDeviceAccess(
-            new FencingCoverage(Set.of("ipmi", "old"), Map.of()),
+            new FencingCoverage(Set.of("ipmi", "old"), Map.of(), Set.of()),
             Set.of("old"),
             Map.of("b", Set.of("ipmi")));
     assertEquals(Set.of("old"), dispatcher("b").restrict(assignment(1, "b", 0)).excludedDevices());

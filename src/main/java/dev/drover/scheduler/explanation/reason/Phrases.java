@@ -140,6 +140,7 @@ final class Phrases {
       case TICKET_IN_STANDBY -> "the ticket `%s` is in standby";
       case DEVICE_DISABLED -> "%s is disabled by target-role=Stopped";
       case DEVICE_BANNED -> "%s is banned from the other online members";
+      case DEVICE_OBSERVES -> "%s only observes, and turns nothing off";
       case BLOCKED_AFTER -> "it is blocked after %s";
       case KEPT_STOPPED_BY -> "%s keeps it stopped";
       case RULE -> "the rule \"%s\"";

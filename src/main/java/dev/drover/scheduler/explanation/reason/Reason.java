@@ -231,6 +231,7 @@ public sealed interface Reason {
     TICKET_IN_STANDBY,
     DEVICE_DISABLED,
     DEVICE_BANNED,
+    DEVICE_OBSERVES,
     BLOCKED_AFTER,
     KEPT_STOPPED_BY,
     RULE,
