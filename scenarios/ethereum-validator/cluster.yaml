@@ -20,6 +20,8 @@ defaults:
     # A service restarts on its node once. After its second failure within an hour, the validator moves.
     migration-threshold: 2
     failure-timeout: 1h
+    # If failures leave it no node, it is tried again after 10 s, and then at longer intervals of up to 320 s.
+    x-drover-retry-after: 10s
 
 nodes: [pcmk1, pcmk2]
 witnesses: []

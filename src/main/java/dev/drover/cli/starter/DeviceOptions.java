@@ -2,6 +2,7 @@ package dev.drover.cli.starter;
 
 import dev.drover.cli.common.UsageException;
 import dev.drover.model.config.Secrets;
+import dev.drover.model.fact.FenceAgentKind;
 import dev.drover.transport.peer.Address;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ final class DeviceOptions {
   private static final Pattern SEPARATOR = Pattern.compile(",(?!\\d)");
 
   private static final Set<String> USER_PARAMETERS = Set.of("username", "login");
+  private static final Set<String> AGENTS_WITH_DEFAULT_USER = Set.of("fence_amt", "fence_pve");
   private static final Set<String> OTHER_CREDENTIALS =
       Set.of("identity_file", "password_script", "passwd_script");
   private static final String PASSWORD = "password";
@@ -46,8 +48,14 @@ final class DeviceOptions {
       names = "--fence",
       paramLabel = "NODE=AGENT,NAME=VALUE",
       description =
-          "Any other fencing device of a node, with its parameters between commas. Name a secret parameter without a value. A node's devices are tried in turn, IPMI first; those with the same `level=N` are used together.")
+          "Any other fencing device of a node, with its parameters between commas. Name a secret parameter without a value. A node's devices are tried in turn, IPMI first; those with the same `level=N` are used together. A heuristic precedes them in each level.")
   private List<String> others = List.of();
+
+  @Option(
+      names = "--watchdog",
+      description =
+          "Fence each node by its watchdog, after any devices that it has. This needs a witness or a third node.")
+  private boolean usesWatchdogs;
 
   @Option(
       names = "--secrets-dir",
@@ -55,6 +63,10 @@ final class DeviceOptions {
       description =
           "The directory in which each node has the passwords of the devices (default: /etc/drover/secrets).")
   private Path secretsFolder = Path.of("/etc/drover/secrets");
+
+  boolean usesWatchdogs() {
+    return usesWatchdogs;
+  }
 
   Path secretsFolder() {
     return secretsFolder.toAbsolutePath().normalize();
@@ -65,8 +77,7 @@ final class DeviceOptions {
     for (String text : controllers) {
       Matcher parts = IPMI.matcher(text);
       if (!parts.matches() || !Address.isHost(parts.group(3))) {
-        throw new UsageException(
-            "found an invalid `--ipmi`, expected NODE=USER@HOST without a password, such as node1=admin@192.0.2.201");
+        throw invalidController(parts.matches() ? parts.group(3) : "");
       }
       Map<String, String> parameters = new LinkedHashMap<>();
       parameters.put("ip", parts.group(3));
@@ -79,13 +90,27 @@ final class DeviceOptions {
       Matcher parts = DEVICE.matcher(text);
       if (!parts.matches()) {
         throw new UsageException(
-            "found an invalid `--fence`, expected NODE=AGENT,NAME=VALUE such as node1=fence_apc,ip=192.0.2.211,username=apc,plug=1\nhint: `drover stonith list` shows the agents");
+            "found an invalid `--fence`, expected NODE=AGENT,NAME=VALUE such as node1=fence_apc,ip=192.0.2.211,ssh=1,username=apc,plug=1\nhint: `drover stonith list` shows the agents");
       }
       Map<String, String> parameters = new LinkedHashMap<>();
       readParameters(parts.group(1), parts.group(3), parameters);
       devices.add(create(parts.group(1), parts.group(2), parameters, devices));
     }
     return devices;
+  }
+
+  /** Does not quote the host, because what follows a colon may be a password. */
+  private static UsageException invalidController(String host) {
+    if (host.startsWith("[")) {
+      return new UsageException(
+          "found brackets in `--ipmi`, expected an IPv6 address without them\nhint: a port is a parameter, as in node1=admin@2001:db8::201,ipport=6230");
+    }
+    if (host.matches("[^:]+:\\d{1,5}")) {
+      return new UsageException(
+          "found a port after the host in `--ipmi`, expected NODE=USER@HOST\nhint: a port is a parameter, as in node1=admin@192.0.2.201,ipport=6230");
+    }
+    return new UsageException(
+        "found an invalid `--ipmi`, expected NODE=USER@HOST without a password, such as node1=admin@192.0.2.201");
   }
 
   /** Adds the parameters of a list that begins with a comma. Secrets get an empty value. */
@@ -135,8 +160,12 @@ final class DeviceOptions {
             .mapToInt(StarterDevice::level)
             .summaryStatistics();
     String name = "fence" + (levels.getCount() == 0 ? "" : levels.getCount() + 1) + "-" + node;
-    int level = readLevel(node, parameters.remove("level"), Math.max(0, levels.getMax()) + 1);
-    if (needsPassword(parameters.keySet())) {
+    String givenLevel = parameters.remove("level");
+    int level =
+        givenLevel == null && FenceAgentKind.of(agent) == FenceAgentKind.HEURISTIC
+            ? StarterDevice.EVERY_LEVEL
+            : readLevel(node, givenLevel, Math.max(0, levels.getMax()) + 1);
+    if (needsPassword(agent, parameters.keySet())) {
       parameters.put(PASSWORD, "");
     }
     List<Path> secretFiles = new ArrayList<>();
@@ -147,7 +176,7 @@ final class DeviceOptions {
         secretFiles.add(file);
       }
     }
-    return new StarterDevice(name, node, level, "stonith:" + agent, parameters, secretFiles);
+    return new StarterDevice(name, node, level, agent, parameters, secretFiles);
   }
 
   private static int readLevel(String node, @Nullable String given, int next) {
@@ -158,8 +187,9 @@ final class DeviceOptions {
     return Integer.parseInt(text);
   }
 
-  private static boolean needsPassword(Set<String> names) {
-    return !Collections.disjoint(names, USER_PARAMETERS)
+  private static boolean needsPassword(String agent, Set<String> names) {
+    return (AGENTS_WITH_DEFAULT_USER.contains(agent)
+            || !Collections.disjoint(names, USER_PARAMETERS))
         && Collections.disjoint(names, OTHER_CREDENTIALS)
         && Collections.disjoint(names, Set.of(PASSWORD, "passwd"));
   }

@@ -13,16 +13,24 @@ record FloatingAddress(String ip, int prefixLength) {
 
   static FloatingAddress parse(String text) {
     Matcher parts = FORM.matcher(text);
-    int maxLength = text.contains(":") ? 128 : 32;
     if (!parts.matches()
         || !Address.isIp(parts.group(1))
-        || Integer.parseInt(parts.group(2)) > maxLength) {
+        || Integer.parseInt(parts.group(2)) > maxLength(text)) {
       throw OptionValues.invalid(
           OPTION,
           text,
           "an IP address with the prefix length of its network, such as 192.0.2.10/24");
     }
     return new FloatingAddress(parts.group(1), Integer.parseInt(parts.group(2)));
+  }
+
+  /** Whether the prefix contains no other address, as that of a routed address. */
+  boolean isSingleHost() {
+    return prefixLength == maxLength(ip);
+  }
+
+  private static int maxLength(String address) {
+    return address.contains(":") ? 128 : 32;
   }
 
   void addTo(TemplateValues values) {

@@ -1,7 +1,9 @@
 package dev.drover.cli.starter;
 
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Implements {@code drover config init postgresql}. */
@@ -31,6 +33,8 @@ final class PostgresqlStarterCommand extends StarterCommand {
       description = "An unused address for clients and standbys, which follows the primary.")
   private String address = "";
 
+  @Mixin private AddressOptions addressOptions = new AddressOptions();
+
   @Override
   Starter createStarter() {
     if (version < OLDEST_VERSION) {
@@ -46,14 +50,9 @@ final class PostgresqlStarterCommand extends StarterCommand {
             .put(
                 "rejoin-source",
                 "host=" + primary.ip() + " user=replicator passfile=/var/lib/postgresql/.pgpass");
-    primary.addTo(values);
-    return new Starter(
-        "postgresql",
-        "postgresql",
-        "db-clone",
-        values,
-        List.of(
-            "Set up replication, and choose what a failure may cost: see "
-                + manual("postgresql.md")));
+    List<String> preparations = new ArrayList<>(addressOptions.addTo(values, address));
+    preparations.add(
+        "Set up replication, and choose what a failure may cost: see " + manual("postgresql.md"));
+    return new Starter("postgresql", "postgresql", "db-clone", values, preparations);
   }
 }

@@ -1,8 +1,10 @@
 package dev.drover.cli.starter;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Implements {@code drover config init proxy}. */
@@ -28,6 +30,8 @@ final class ProxyStarterCommand extends StarterCommand {
       description = "An unused address for clients, which stays with a working proxy.")
   private String address = "";
 
+  @Mixin private AddressOptions addressOptions = new AddressOptions();
+
   @Option(
       names = "--check-url",
       paramLabel = "URL",
@@ -47,14 +51,10 @@ final class ProxyStarterCommand extends StarterCommand {
             .put("unit", unit.resourceName())
             .put("agent", unit.agent())
             .put("check-url", OptionValues.url("--check-url", checkUrl));
-    FloatingAddress.parse(address).addTo(values);
-    return new Starter(
-        "proxy",
-        "proxy",
-        "address",
-        values,
-        List.of(
-            "Let the proxy listen on all addresses, because it also runs on a node without the address.",
-            ServiceUnit.describeDisabling(List.of(unit))));
+    List<String> preparations = new ArrayList<>(addressOptions.addTo(values, address));
+    preparations.add(
+        "Let the proxy listen on all addresses, because it also runs on a node without the address.");
+    preparations.add(ServiceUnit.describeDisabling(List.of(unit)));
+    return new Starter("proxy", "proxy", "address", values, preparations);
   }
 }

@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Implements {@code drover config init service}. */
 @Command(
     name = "service",
-    description = "Write a starter for any systemd service, with an address and an optional disk.",
+    description = "Write a starter for any systemd service, with an optional address and disk.",
     footer =
         "  drover config init service --unit gitea --address 192.0.2.10/24 --output-dir ./gitea"
             + StarterCommand.EXAMPLE_PAIR)
@@ -26,9 +27,11 @@ final class ServiceStarterCommand extends StarterCommand {
   @Option(
       names = FloatingAddress.OPTION,
       paramLabel = FloatingAddress.LABEL,
-      required = true,
-      description = "An unused address for clients, which moves with the service.")
-  private String address = "";
+      description =
+          "An unused address for clients, which moves with the service. Omit it if a load balancer finds the active node.")
+  private @Nullable String address;
+
+  @Mixin private AddressOptions addressOptions = new AddressOptions();
 
   @Option(
       names = "--check-url",
@@ -39,7 +42,8 @@ final class ServiceStarterCommand extends StarterCommand {
   @Option(
       names = "--disk",
       paramLabel = "DEVICE",
-      description = "A shared disk with the service's data, such as /dev/disk/by-label/data.")
+      description =
+          "A shared disk with the service's data, such as /dev/disk/by-label/data, UUID=ID or HOST:/PATH.")
   private @Nullable String disk;
 
   @Option(
@@ -62,16 +66,19 @@ final class ServiceStarterCommand extends StarterCommand {
             .put("unit", unit.resourceName())
             .put("agent", unit.agent())
             .put("check-url", OptionValues.url("--check-url", checkUrl));
-    FloatingAddress.parse(address).addTo(values);
-    List<String> preparations = new ArrayList<>();
+    List<String> preparations = new ArrayList<>(addressOptions.addTo(values, address));
+    if (address == null) {
+      preparations.add(
+          "The service has no address. Let a load balancer ask each node for /resources/%s/active: see %s"
+              .formatted(unit.resourceName(), manual("proxy.md")));
+    }
     preparations.add(ServiceUnit.describeDisabling(List.of(unit)));
     if (disk != null && mountPoint != null) {
+      String type = OptionValues.name("--fstype", Objects.requireNonNullElse(fileSystem, "ext4"));
       values
-          .put("device", OptionValues.absolutePath("--disk", disk))
+          .put("device", SharedDisk.parse(disk, type))
           .put("mount-point", OptionValues.absolutePath("--mount-point", mountPoint))
-          .put(
-              "fstype",
-              OptionValues.name("--fstype", Objects.requireNonNullElse(fileSystem, "ext4")));
+          .put("fstype", type);
       preparations.add("On every node, unmount the shared disk, and remove it from /etc/fstab.");
     } else if (disk != null || mountPoint != null || fileSystem != null) {
       throw new UsageException(

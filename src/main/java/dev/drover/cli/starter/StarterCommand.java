@@ -89,7 +89,8 @@ abstract class StarterCommand implements Callable<Integer> {
   public final Integer call() throws IOException {
     Starter starter = createStarter();
     StarterMachines machines =
-        new StarterMachines(nodes, Stream.ofNullable(witness).toList(), devices.read());
+        new StarterMachines(
+            nodes, Stream.ofNullable(witness).toList(), devices.read(), devices.usesWatchdogs());
     machines.check(needsFencing());
     TemplateValues values = starter.values().put("service", starter.service());
     machines.addTo(values);
@@ -103,7 +104,7 @@ abstract class StarterCommand implements Callable<Integer> {
     StarterFiles.requireUnused(secretFiles, "omit `--ask-passwords` to keep using it");
 
     PrintWriter err = spec.commandLine().getErr();
-    StarterReview review = new StarterReview(fillClusterFile(starter), err);
+    StarterReview review = new StarterReview(fillClusterFile(starter), machines.devices(), err);
     if (!review.mistakes().isEmpty() && !acceptsFindings) {
       review.mistakes().forEach(mistake -> Diagnostics.error(err, mistake));
       throw new UsageException(
@@ -120,6 +121,7 @@ abstract class StarterCommand implements Callable<Integer> {
 
     review.mistakes().forEach(mistake -> Diagnostics.warning(err, mistake));
     review.describeSuppressions().forEach(warning -> Diagnostics.warning(err, warning));
+    review.describeUncheckedAgents().forEach(warning -> Diagnostics.warning(err, warning));
     PrintWriter out = spec.commandLine().getOut();
     Stream.concat(Stream.of(clusterFile(), featureFile()), secretFiles.stream())
         .forEach(file -> out.println("Created " + file));
@@ -154,6 +156,11 @@ abstract class StarterCommand implements Callable<Integer> {
       steps.add(
           "Copy the secrets to every other node: scp -rp %s root@NODE:%s"
               .formatted(quote(secrets), quote(secrets.resolveSibling(""))));
+    }
+    if (machines.hasWatchdogs()) {
+      steps.add(
+          "On every node but a witness, add `watchdog: /dev/watchdog` to site.yaml, and restart the daemon: see "
+              + manual("fencing.md"));
     }
     steps.addAll(starter.preparations());
     steps.add("Apply the file: drover config apply " + quote(clusterFile()) + " --wait");

@@ -4,14 +4,12 @@ import dev.drover.cli.common.UsageException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** The nodes of a starter, with their fencing devices. */
-record StarterMachines(List<String> nodes, List<String> witnesses, List<StarterDevice> devices) {
+record StarterMachines(
+    List<String> nodes, List<String> witnesses, List<StarterDevice> devices, boolean hasWatchdogs) {
   /**
    * Checks that the machines can form a cluster.
    *
@@ -38,7 +36,12 @@ record StarterMachines(List<String> nodes, List<String> witnesses, List<StarterD
             device.node(), "a name of `--node` as the target of a fencing device", nodes);
       }
     }
-    if (needsFencing || !isPair() || !devices.isEmpty()) {
+    nodes.forEach(node -> levelsOf(node).check());
+    if (hasWatchdogs && isPair()) {
+      throw new UsageException(
+          "found `--watchdog` for two machines, expected three, because each of two would wait for the other to reset itself\nhint: add `--witness NAME`");
+    }
+    if (!hasWatchdogs && (needsFencing || !isPair() || !devices.isEmpty())) {
       nodes.forEach(this::requireDevice);
     }
   }
@@ -46,7 +49,7 @@ record StarterMachines(List<String> nodes, List<String> witnesses, List<StarterD
   private void requireDevice(String node) {
     if (devicesOf(node).isEmpty()) {
       throw new UsageException(
-          "found no fencing device for `%1$s`, expected one for each node, because a silent machine may still run the service%nhint: add `--ipmi %1$s=USER@HOST`, or `--fence %1$s=AGENT,NAME=VALUE`"
+          "found no fencing device for `%1$s`, expected one for each node, because a silent machine may still run the service%nhint: add `--ipmi %1$s=USER@HOST`, or `--fence %1$s=AGENT,NAME=VALUE`; with a witness or a third node, `--watchdog` needs no device"
               .formatted(node));
     }
   }
@@ -67,8 +70,16 @@ record StarterMachines(List<String> nodes, List<String> witnesses, List<StarterD
         .putList("witnesses", witnesses)
         .put("first", sorted.get(0))
         .put("second", sorted.get(1))
-        .putList("others", sorted.subList(1, sorted.size()))
-        .putList("devices-of-first", namesOf(devicesOf(sorted.get(0))));
+        .putList("others", sorted.subList(1, sorted.size()));
+    if (!devicesOf(sorted.get(0)).isEmpty()) {
+      values.putList("devices-of-first", namesOf(devicesOf(sorted.get(0))));
+    }
+    if (hasWatchdogs || !devices.isEmpty()) {
+      values.setFlag("fencing");
+    }
+    if (hasWatchdogs) {
+      sorted.forEach(node -> values.addRow("watchdogs").put("node", node));
+    }
     if (isPair()) {
       values.setFlag("pair");
     }
@@ -76,27 +87,15 @@ record StarterMachines(List<String> nodes, List<String> witnesses, List<StarterD
       values
           .addRow("devices")
           .put("name", device.name())
-          .put("agent", device.agent())
+          .put("agent", device.agentId().toString())
           .put("node", device.node())
           .putMap("parameters", device.parameters());
     }
-    sorted.stream()
-        .filter(node -> devicesOf(node).size() > 1)
-        .forEach(node -> addLevels(node, values));
+    sorted.forEach(node -> levelsOf(node).addTo(values, hasWatchdogs));
   }
 
-  private void addLevels(String node, TemplateValues values) {
-    Map<Integer, List<StarterDevice>> levels =
-        devicesOf(node).stream()
-            .collect(
-                Collectors.groupingBy(StarterDevice::level, TreeMap::new, Collectors.toList()));
-    levels.forEach(
-        (level, members) ->
-            values
-                .addRow("levels")
-                .put("node", node)
-                .put("level", level.toString())
-                .putList("devices", namesOf(members)));
+  private StarterLevels levelsOf(String node) {
+    return new StarterLevels(node, devicesOf(node));
   }
 
   private List<StarterDevice> devicesOf(String node) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -29,16 +30,24 @@ final class StarterReview {
       Map.of(
           "fencing-shares-power",
               "give each machine two power supplies, or add a switched outlet with `--fence`",
+          "fencing-needs-host", "add `--watchdog`, which needs a witness or a third node",
           "failed-stop-blocks", "if you have fencing devices, add them with `--ipmi` or `--fence`");
 
   private final Map<String, List<Finding>> hardwareFindings = new TreeMap<>();
   private final List<String> mistakes = new ArrayList<>();
+  private final Set<String> uncheckedAgents = new TreeSet<>();
 
-  StarterReview(String clusterFile, PrintWriter err) {
+  StarterReview(String clusterFile, List<StarterDevice> devices, PrintWriter err) {
     Supplier<Scheduler> scheduler = SchedulerLoader.loadInBackground(null, err);
     ClusterState state = read(clusterFile);
-    Observations observations =
-        LocalObservations.collect(state.configuration(), LocalAgents.inUsualFolders());
+    LocalAgents agents = LocalAgents.inUsualFolders();
+    for (StarterDevice device : devices) {
+      mistakes.addAll(device.findMissingParameters());
+      if (!agents.isInstalled(device.agentId())) {
+        uncheckedAgents.add(device.agent());
+      }
+    }
+    Observations observations = LocalObservations.collect(state.configuration(), agents);
     Instant now = Instant.now();
     Verification verification =
         Verification.of(scheduler.get().decide(state, now), state, now, observations, List.of());
@@ -74,6 +83,16 @@ final class StarterReview {
             each ->
                 "%s%nhint: the cluster file suppresses this finding, because your hardware causes it; %s"
                     .formatted(describe(each.getValue()), HARDWARE_REMEDIES.get(each.getKey())))
+        .toList();
+  }
+
+  /** Returns a warning for each fence agent whose metadata this machine lacks. */
+  List<String> describeUncheckedAgents() {
+    return uncheckedAgents.stream()
+        .map(
+            agent ->
+                "the parameters of %s were not checked, because it is not installed here%nhint: run `drover cluster verify` with the file on a node"
+                    .formatted(agent))
         .toList();
   }
 

@@ -30,6 +30,8 @@ abstract class ValidatorStarterCommand extends StarterCommand {
       description = "An address that moves with the validator, if it needs one.")
   private @Nullable String address;
 
+  @Mixin private AddressOptions addressOptions = new AddressOptions();
+
   @Mixin private ValidatorKeyOptions keyOptions = new ValidatorKeyOptions();
 
   /** Implements {@code drover config init icon}. */
@@ -79,9 +81,7 @@ abstract class ValidatorStarterCommand extends StarterCommand {
     List<String> preparations = new ArrayList<>();
     preparations.add(keyOptions.describePreparation());
     preparations.addAll(roles.describePreparations());
-    if (address != null) {
-      FloatingAddress.parse(address).addTo(values);
-    }
+    preparations.addAll(addressOptions.addTo(values, address));
     return new Starter(
         "validator", "validator", address == null ? "validator" : "signer", values, preparations);
   }

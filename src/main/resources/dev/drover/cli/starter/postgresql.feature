@@ -18,10 +18,16 @@ Feature: The database fails over, and never has two primaries
     Then node ${first} was fenced before "db" was promoted on ${second}
     And "address" runs on ${second}
 
+  %unless watchdogs
   Scenario: No standby is promoted while the primary cannot be turned off
-    When fencing devices ${devices-of-first} fail
-    And node ${first} stops answering
+    %include silent-machine.feature
     Then "db" is not promoted on ${others}
+  %end
+  %if watchdogs
+  Scenario: The watchdog fences a primary that nothing else can turn off
+    %include silent-machine.feature
+    Then node ${first} was fenced before "db" was promoted on ${second}
+  %end
 
   Scenario: A primary that crashes is recovered, because it may have commits that a standby lacks
     When the monitor of "db" fails on ${first} once with code 9

@@ -7,10 +7,10 @@ Feature: The address stays with a working proxy
 
   %include switchover.feature
 
-  %if devices
+  %if fencing
   %include failover.feature
   %end
-  %unless devices
+  %unless fencing
   Scenario: The active machine loses power, and returns as the backup
     When node ${first} loses power
     Then "address" runs on ${second}

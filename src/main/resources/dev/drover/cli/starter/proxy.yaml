@@ -2,10 +2,10 @@
 %include name.yaml
 
 options:
-  %if devices
+  %if fencing
   %include fencing-options.yaml
   %end
-  %unless devices
+  %unless fencing
   # Both machines have the address during a split. Both site files need `reach`.
   fencing-enabled: false
   %end
@@ -24,7 +24,7 @@ resources:
     of:
       primitive: ${unit}
       agent: ${agent}
-      %unless devices
+      %unless fencing
       options: {x-drover-safe-to-run-twice: true}
       %end
       # The timeout must exceed that of the unit, which is 90 s by default.
@@ -34,10 +34,10 @@ resources:
         up: {http: ${check-url}, interval: 1s, timeout: 1s, failures: 2, startup: 10s}
       %end
   %include address.yaml
-    %unless devices
+    %unless fencing
     options: {x-drover-safe-to-run-twice: true}
     %end
-  %if devices
+  %if fencing
     options: {priority: 10}
   %include devices.yaml
   %end

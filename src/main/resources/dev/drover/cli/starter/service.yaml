@@ -1,4 +1,9 @@
+%if ip
 # A systemd service runs on one machine, and its address moves with it. See docs/services.md.
+%end
+%unless ip
+# A systemd service runs on one machine. A load balancer asks the daemons which one that is. See docs/proxy.md.
+%end
 %include name.yaml
 
 options:
@@ -20,7 +25,9 @@ resources:
         parameters: {device: ${device}, directory: ${mount-point}, fstype: ${fstype}}
         operations: {monitor: {interval: 20s, timeout: 40s}, start: {timeout: 60s}, stop: {timeout: 60s}}
       %end
+      %if ip
       %include address.yaml
+      %end
       - primitive: ${unit}
         agent: ${agent}
         # Only Drover can start the unit: no other unit, no socket, and no `systemctl start`.

@@ -53,6 +53,20 @@ class StarterCommandTest {
       icon PAIR --fence a=fence_apc,plug=1,plug=2          | `plug` twice
       icon PAIR --fence a=fence_apc,level=0                | the level `0`
       icon PAIR --fence a=fence_apc,pcmk_host_list=b       | no further targets
+      icon PAIR --ipmi a=admin@192.0.2.203:6230            | found a port
+      icon PAIR --ipmi a=admin@192.0.2.203:hunter22        | without a password
+      icon PAIR --ipmi a=admin@[2001:db8::3]:6230          | found brackets
+      icon PAIR --fence a=fence_apc,ip=192.0.2.9,username=u | found no `plug`
+      icon PAIR --fence a=fence_pve,ip=192.0.2.9,pve_node=h | the number of a virtual machine
+      icon PAIR --fence a=fence_heuristics_ping,level=2    | alone in a fencing level of `a`
+      icon PAIR --fence a=fence_crosslink --force          | alone in a fencing level of `a`
+      icon --node a,b --fence a=fence_heuristics_ping      | alone in a fencing level of `a`
+      icon --node a,b --watchdog                           | add `--witness NAME`
+      icon PAIR --interface eth0                           | also `--address`
+      SERVICE --interface eth0:1                           | a network interface
+      SERVICE --disk nas:/git --mount-point /srv           | `--fstype nfs`
+      SERVICE --disk sdb --mount-point /srv                | /dev/disk/by-label/data
+      proxy --node a,b --address 192.0.2.10/24 --check-url http://192.0.2.10/up | [check-asks-floating-address]
       icon PAIR --node c --ipmi c=admin@192.0.2.201        | [fencing-same-target]
       icon PAIR --address 192.0.2.201/24                   | [address-of-fencing-device]
       icon PAIR --address 192.0.2.10                       | prefix length
@@ -144,6 +158,51 @@ class StarterCommandTest {
     assertThat(folder.resolve("cluster.yaml"))
         .content()
         .contains("level: 1, devices: [fence-a]", "level: 2, devices: [fence2-a, fence3-a]");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      --disk UUID=3e6b-e9de --mount-point /srv             | device: /dev/disk/by-uuid/3e6b-e9de
+      --disk nas:/git --mount-point /srv --fstype nfs      | nas:/git
+      --interface eth0                                     | nic: eth0
+      --witness c --watchdog                               | {node: a, level: 2, devices: [watchdog]}
+      --fence a=fence_pve,ip=192.0.2.9,pve_node=h,plug=101 | secrets/fence2-a.password
+      """)
+  void optionsReachTheFile(String options, String text) {
+    init(SERVICE + " " + options).expect(0);
+
+    assertThat(folder.resolve("cluster.yaml")).content().contains(text);
+  }
+
+  @Test
+  void heuristicPrecedesThePowerDeviceOfEachLevel() {
+    init(SERVICE
+            + " --fence a=fence_heuristics_ping,ping_targets=192.0.2.254"
+            + " --fence a=fence_apc,ip=192.0.2.211,username=apc,plug=1")
+        .expect(0);
+
+    assertThat(folder.resolve("cluster.yaml"))
+        .content()
+        .contains(
+            "level: 1, devices: [fence2-a, fence-a]", "level: 2, devices: [fence2-a, fence3-a]")
+        .doesNotContain("level: 3");
+  }
+
+  @Test
+  void warnsOfWhatItCannotEnsure() {
+    String output =
+        init("service --unit web --address 192.0.2.10/32 --node a,b --fence b=fence_unheard_of"
+                + " --fence a=fence_virsh,ip=192.0.2.50,username=root,plug=vm1")
+            .expect(0);
+
+    assertThat(output)
+        .containsIgnoringWhitespaces("[fencing-needs-host]")
+        .containsIgnoringWhitespaces("the parameters of fence_unheard_of were not checked")
+        .containsIgnoringWhitespaces("again with `--interface`");
+    CommandResult.run("cluster verify --strict", folder.resolve("cluster.yaml")).expect(0);
   }
 
   @ParameterizedTest

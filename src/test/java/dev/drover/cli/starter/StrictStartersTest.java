@@ -70,6 +70,21 @@ class StrictStartersTest {
   }
 
   @ParameterizedTest
+  @MethodSource("sampleOfKinds")
+  void witnessAndWatchdogs(String kind) throws IOException {
+    assertStrict(kind + " --node elm,ash --witness yew --watchdog", List.of());
+  }
+
+  @Test
+  void virtualMachinesBehindALoadBalancer() throws IOException {
+    String device = "=fence_pve,ip=192.0.2.50,pve_node_auto=1,plug=";
+    assertStrict(
+        "service --unit gitea --node elm,ash --witness yew --watchdog --fence ash%s101 --fence elm%s102"
+            .formatted(device, device),
+        List.of());
+  }
+
+  @ParameterizedTest
   @MethodSource("unusualNodes")
   void proxyWithoutDevices(String nodes) throws IOException {
     assertStrict("proxy" + ADDRESS + CHECK + " --node " + nodes, List.of("failed-stop-blocks"));

@@ -1,5 +1,7 @@
+%if devices
 
 # The monitors show a dead fencing device before it is needed. A device that has failed is tried again after two minutes.
+%end
 %each devices
 - primitive: ${name}
   agent: ${agent}

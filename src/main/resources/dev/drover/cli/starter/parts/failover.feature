@@ -6,7 +6,13 @@ Scenario: The active machine loses power, and returns as a backup
   Then ${service} does not run on ${first}
   And ${service} was not stopped
 
+%unless watchdogs
 Scenario: Nothing takes over from a machine that cannot be turned off
-  When fencing devices ${devices-of-first} fail
-  And node ${first} stops answering
+  %include silent-machine.feature
   Then ${service} does not run on ${others}
+%end
+%if watchdogs
+Scenario: The watchdog fences a machine that nothing else can turn off
+  %include silent-machine.feature
+  Then node ${first} was fenced before ${service} was started
+%end
