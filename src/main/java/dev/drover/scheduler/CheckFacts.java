@@ -1,6 +1,5 @@
 package dev.drover.scheduler;
 
-import dev.drover.format.configuration.CheckEndpoint;
 import dev.drover.model.AgentId;
 import dev.drover.model.Score;
 import dev.drover.model.config.CheckConfig;
@@ -149,7 +148,7 @@ final class CheckFacts {
             !check.appliesTo(false),
             grace.plus(failingRuns).toMillis(),
             !check.advancesWithin().isZero() && !isShared(check.attribute()),
-            CheckEndpoint.find(check).map(CheckEndpoint::host).orElse("")));
+            check.host()));
   }
 
   private boolean isShared(@Nullable String attribute) {

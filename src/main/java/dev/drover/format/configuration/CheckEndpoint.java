@@ -32,13 +32,9 @@ public record CheckEndpoint(
 
   /** Returns the endpoint of a valid HTTP or TCP check. */
   public static CheckEndpoint of(CheckConfig check) {
-    return find(check).orElseThrow();
-  }
-
-  /** Returns the endpoint of a check; empty if it runs a command or is invalid. */
-  public static Optional<CheckEndpoint> find(CheckConfig check) {
     String url = check.settings().get("http");
-    return url != null ? parseUrl(url) : parseAddress(check.settings().getOrDefault("tcp", ""));
+    return (url != null ? parseUrl(url) : parseAddress(check.settings().getOrDefault("tcp", "")))
+        .orElseThrow();
   }
 
   /** Reads {@code HOST:PORT}; empty if the text is something else. */

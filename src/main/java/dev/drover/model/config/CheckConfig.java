@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,8 @@ public record CheckConfig(String name, Map<String, String> settings) {
 
   /** Likewise, the private attribute for the time of a failure that no pass has followed. */
   public static final String UNHEALTHY = "#check-unhealthy-";
+
+  private static final Pattern HOST = Pattern.compile("(?:https?://)?(\\[[^\\]]+]|[\\w.-]+)");
 
   public static final List<String> KINDS = List.of("http", "tcp", "command");
 
@@ -180,6 +184,12 @@ public record CheckConfig(String name, Map<String, String> settings) {
             ends ->
                 Integer.parseInt(ends[0]) <= status
                     && status <= Integer.parseInt(ends[ends.length - 1]));
+  }
+
+  /** Returns the host of an HTTP or TCP check without brackets; empty for any other check. */
+  public String host() {
+    Matcher host = HOST.matcher(settings.getOrDefault("http", settings.getOrDefault("tcp", "")));
+    return host.lookingAt() ? host.group(1).replaceAll("[\\[\\]]", "") : "";
   }
 
   public Duration interval() {

@@ -52,7 +52,11 @@ public record ConfiguredAgent(
     return name.equals("check:node") || name.startsWith("ocf:pacemaker:Health");
   }
 
-  /** What the agent does to a node, if it is a fence agent. */
+  /**
+   * What a fence agent does to a node: {@code MANAGEMENT_CONTROLLER}, {@code POWER_SWITCH}, {@code
+   * HYPERVISOR}, {@code CLOUD}, {@code OTHER_POWER}, {@code ISOLATION}, {@code CRASH_DUMP}, {@code
+   * HEURISTIC}, {@code OBSERVER}, {@code DUMMY} or {@code UNKNOWN}.
+   */
   public FenceAgentKind fencingKind() {
     return FenceAgentKind.of(type);
   }

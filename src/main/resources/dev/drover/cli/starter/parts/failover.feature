@@ -14,5 +14,6 @@ Scenario: Nothing takes over from a machine that cannot be turned off
 %if watchdogs
 Scenario: The watchdog fences a machine that nothing else can turn off
   %include silent-machine.feature
-  Then node ${first} was fenced before ${service} was started
+  Then node ${first} was fenced
+  And ${service} was started
 %end

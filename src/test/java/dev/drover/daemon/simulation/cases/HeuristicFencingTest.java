@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.levels.TestLevel;
+import dev.drover.protocol.OperatorRequest;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,6 +28,19 @@ class HeuristicFencingTest {
         - {locate: web, on: n1, score: 50}
       %s
       """;
+
+  @Test
+  void operatorIsToldThatNothingWasFenced() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(3, 0))) {
+      cluster.start(CONFIGURATION.formatted("n1, n2, n3", "n2 n3", ""));
+      var request = new OperatorRequest.FenceNode("n1", true).encode();
+
+      var response = cluster.send(request.verb(), request.arguments().values());
+
+      assertThat(response.succeeded()).as(response.text()).isFalse();
+      assertThat(cluster.simulation.powerSwitch.askedNodes).isEmpty();
+    }
+  }
 
   @ParameterizedTest
   @CsvSource(
