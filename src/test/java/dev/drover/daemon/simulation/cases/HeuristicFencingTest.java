@@ -37,7 +37,7 @@ class HeuristicFencingTest {
 
       var response = cluster.send(request.verb(), request.arguments().values());
 
-      assertThat(response.succeeded()).as(response.text()).isFalse();
+      assertThat(response.text()).contains("no usable device or watchdog can fence it");
       assertThat(cluster.simulation.powerSwitch.askedNodes).isEmpty();
     }
   }
