@@ -147,7 +147,8 @@ final class CheckFacts {
             CheckConfig.NODE_AGENT.equals(primitive.agent()),
             !check.appliesTo(false),
             grace.plus(failingRuns).toMillis(),
-            !check.advancesWithin().isZero() && !isShared(check.attribute())));
+            !check.advancesWithin().isZero() && !isShared(check.attribute()),
+            check.host()));
   }
 
   private boolean isShared(@Nullable String attribute) {

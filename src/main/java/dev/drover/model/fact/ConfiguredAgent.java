@@ -52,6 +52,15 @@ public record ConfiguredAgent(
     return name.equals("check:node") || name.startsWith("ocf:pacemaker:Health");
   }
 
+  /**
+   * What a fence agent does to a node: {@code MANAGEMENT_CONTROLLER}, {@code POWER_SWITCH}, {@code
+   * HYPERVISOR}, {@code CLOUD}, {@code OTHER_POWER}, {@code ISOLATION}, {@code CRASH_DUMP}, {@code
+   * HEURISTIC}, {@code OBSERVER}, {@code DUMMY} or {@code UNKNOWN}.
+   */
+  public FenceAgentKind fencingKind() {
+    return FenceAgentKind.of(type);
+  }
+
   /** Whether the agent mounts a file system whose type only one node may mount at a time. */
   public boolean mountsExclusively() {
     return type.equals("Filesystem")
