@@ -3,7 +3,6 @@ package dev.drover.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.controller.transition.ResourceCleanup;
-import java.util.Set;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.StopWaiver;
@@ -13,6 +12,7 @@ import dev.drover.protocol.FencingAssignment;
 import dev.drover.protocol.LeaderToken;
 import dev.drover.protocol.NodeReport;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -177,9 +177,11 @@ class FormerSettingsTest {
         ControllerFixture.settled(with(WORKER.replace("timeout: 100s", "on-fail: block")));
     fixture.plannedResults.put("stop worker a", OperationResult.exited(1));
 
-    fixture.configure(RENAMED.replace("systemd:worker", "systemd:jobs").replace("on: b", "on: " + node));
+    fixture.configure(
+        RENAMED.replace("systemd:worker", "systemd:jobs").replace("on: b", "on: " + node));
 
-    assertThat(fixture.finishOperations().events).noneMatch(line -> line.matches(START_OF_NEW_NAME));
+    assertThat(fixture.finishOperations().events)
+        .noneMatch(line -> line.matches(START_OF_NEW_NAME));
     fixture.controller.changeStatus(
         ResourceCleanup.of(fixture.controller.state(), Set.of("worker"), null),
         "cleanup",

@@ -1,17 +1,17 @@
 package dev.drover.controller.gate;
 
-import dev.drover.model.status.ResourceHistory;
-import dev.drover.model.fact.OnFail;
-import dev.drover.model.status.FormerSettings;
 import dev.drover.model.config.OperationOptions;
+import dev.drover.model.fact.OnFail;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.FormerSettings;
 import dev.drover.model.status.NameList;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeFlags;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.state.PlannedOperation;
 import java.time.Instant;
@@ -82,7 +82,8 @@ public final class SafetyGate {
         boolean isOtherInstance =
             claim != null && !isSameInstance && claim.primitive().equals(wanted.primitive());
         boolean isBlocked = claim != null && hasBlockedRemoval(claim, node, limits);
-        if ((!isInvolved || isOtherInstance || isBlocked) && !isWaived(node, wanted, assessment, limits, now)) {
+        if ((!isInvolved || isOtherInstance || isBlocked)
+            && !isWaived(node, wanted, assessment, limits, now)) {
           holders.add(holder);
           // Each numbered instance of a unique clone runs once.
           isInstanceTaken |= isSameInstance && !wanted.resource().equals(wanted.primitive());

@@ -1,9 +1,9 @@
 package dev.drover.model.config;
 
-import java.util.stream.Stream;
-import java.util.Objects;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

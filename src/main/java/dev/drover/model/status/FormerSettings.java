@@ -24,7 +24,8 @@ public record FormerSettings(Map<String, String> attributes) {
 
   private static final String PREFIX = "former-";
   private static final List<TaskName> TASKS = List.of(Task.STOP, Task.DEMOTE);
-  private static final List<String> OPERATION_OPTIONS = List.of(OperationOptions.TIMEOUT, OperationOptions.ON_FAIL);
+  private static final List<String> OPERATION_OPTIONS =
+      List.of(OperationOptions.TIMEOUT, OperationOptions.ON_FAIL);
   private static final List<String> RESOURCE_OPTIONS =
       Stream.of(StopWaiver.values()).map(StopWaiver::option).toList();
 

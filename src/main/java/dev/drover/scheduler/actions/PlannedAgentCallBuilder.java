@@ -1,8 +1,8 @@
 package dev.drover.scheduler.actions;
 
-import dev.drover.model.config.OperationOptions;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.ImpliedResourceOptions;
+import dev.drover.model.config.OperationOptions;
 import dev.drover.model.config.StopWaiver;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.plan.Action;
@@ -147,7 +147,11 @@ public final class PlannedAgentCallBuilder {
     return node.report().history().stream()
         .filter(history -> !primitive.agent().equals(history.agent()))
         .filter(history -> history.primitive().equals(primitive.name()))
-        .map(history -> FormerSettings.of(history).optionsOf(task).getOrDefault(OperationOptions.TIMEOUT, "0"))
+        .map(
+            history ->
+                FormerSettings.of(history)
+                    .optionsOf(task)
+                    .getOrDefault(OperationOptions.TIMEOUT, "0"))
         .mapToLong(DurationParser::parseMillisOrZero)
         .max()
         .orElse(0);

@@ -1,9 +1,9 @@
 package dev.drover.scheduler.facts;
 
-import dev.drover.model.config.ResourceConfig;
-import dev.drover.model.config.OperationOptions;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.OperationOptions;
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.StopWaiver;
 import dev.drover.model.fact.ConfiguredAgent;
 import dev.drover.model.fact.OnFail;
