@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -157,10 +158,10 @@ final class UnitDropIns {
         return false;
       }
       // With the daemon's umask, systemd would complain at each reload that others cannot read it.
-      if (!Files.isDirectory(file.getParent())) {
-        Files.createDirectories(file.getParent());
-        Files.setPosixFilePermissions(
-            file.getParent(), PosixFilePermissions.fromString("rwxr-xr-x"));
+      Path directory = Objects.requireNonNull(file.getParent());
+      if (!Files.isDirectory(directory)) {
+        Files.createDirectories(directory);
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
       }
       Files.writeString(file, text);
       Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
