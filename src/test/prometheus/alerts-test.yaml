@@ -147,7 +147,7 @@ tests:
           - exp_labels: {job: drover, resource: web, severity: warning}
             exp_annotations:
               summary: The service web cannot fail over
-              description: "The next fault would leave it down. `drover status` says why, and what to do."
+              description: "The next fault could leave it down. `drover status` says why, and what to do."
       - eval_time: 16m
         alertname: DroverReadinessUnknown
         exp_alerts:
