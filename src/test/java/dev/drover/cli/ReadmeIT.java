@@ -84,7 +84,9 @@ final class ReadmeIT {
     // `ScenariosTest` runs all scenarios and features, so `./drover test` repeats only a part.
     for (String directory : List.of("scenarios", "features")) {
       try (Stream<Path> files = Files.walk(Path.of(directory))) {
-        for (Path file : files.filter(each -> isTest(each) && !Sweeps.includes(each)).toList()) {
+        Stream<Path> omitted = files.filter(each -> isTest(each) && !Sweeps.includes(each));
+        // A directory without any test would be an error.
+        for (Path file : omitted.sorted().skip(1).toList()) {
           Files.delete(folder.resolve(file));
         }
       }
