@@ -158,9 +158,10 @@ class EditedStartersTest {
   }
 
   private static Duration timeoutOf(GivenFile file, ResourceConfig service, String task) {
+    // The simulated agent cannot tell a monitor from a probe, which has the default timeout.
     String text =
         service.operations().stream()
-            .filter(operation -> operation.name().equals(task))
+            .filter(operation -> operation.name().equals(task) && !task.equals("monitor"))
             .flatMap(operation -> Stream.ofNullable(operation.attributes().get("timeout")))
             .findFirst()
             .orElse(
