@@ -55,7 +55,7 @@ class EditedStartersTest {
       List.of("start", "stop", "promote", "demote", "monitor");
   private static final Duration SPARE_TIME = Duration.ofSeconds(2);
 
-  /** Longer than any pause between two operations, such as a handover's wait. */
+  /** Longer than any pause between two operations, apart from a handover's wait. */
   private static final Duration QUIET_TIME = Duration.ofMinutes(2);
 
   private static final Duration LIMIT = Duration.ofHours(1);
@@ -102,13 +102,13 @@ class EditedStartersTest {
     try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(1, file, Set.of()))) {
       cluster.boot(file.nodeNames().toArray(String[]::new));
       cluster.awaitLeader();
-      apply(cluster, file.text());
+      apply(cluster, file, file.text());
       List<String> unrelated = unrelatedServices(file, resource);
       List<Long> stops = countStops(cluster, unrelated);
       cluster.simulation.machines().forEach(machine -> slowDown(machine, file));
 
       for (String text : List.of(renamed, file.text(), edited, removed, file.text())) {
-        apply(cluster, text);
+        apply(cluster, file, text);
 
         assertThat(cluster.simulation.powerSwitch.askedNodes).as(cluster::log).isEmpty();
         assertThat(countStops(cluster, unrelated)).as(cluster::log).isEqualTo(stops);
@@ -171,12 +171,13 @@ class EditedStartersTest {
   }
 
   /** Applies a file, and waits until no agent has changed anything for a while. */
-  private static void apply(ScriptedCluster cluster, String text) {
+  private static void apply(ScriptedCluster cluster, GivenFile file, String text) {
     // The simulated agents do not declare their parameters.
     cluster.succeed("config-apply", Map.of("name", "cluster.yaml", "text", text, "force", ""));
+    Duration quietTime = QUIET_TIME.plus(file.handoverTime());
     Duration end = cluster.now().plus(LIMIT);
     Duration lastChange = cluster.now();
-    while (cluster.now().minus(lastChange).compareTo(QUIET_TIME) < 0) {
+    while (cluster.now().minus(lastChange).compareTo(quietTime) < 0) {
       assertThat(cluster.now()).as(cluster::log).isLessThan(end);
       cluster.runFor(Duration.ofSeconds(1));
       if (cluster.simulation.machines().stream().anyMatch(each -> each.services.isChanging())) {
