@@ -47,6 +47,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +73,25 @@ public final class ClusterController {
 
   /** Limits the decisions for one plan, because a tracked condition may depend on its own past. */
   private static final int MAX_CONDITION_DEPTH = 4;
+
+  /** Each round settles all neglected migrations. A further one follows only a chain of them. */
+  private static final int MAX_MIGRATION_ROUNDS = 16;
+
+  /**
+   * Brings the state into line with a decision.
+   *
+   * @param limit the maximum number of further decisions that it may cause in one plan
+   * @param changesState makes the change, and returns whether the decision must be repeated
+   * @param onRepeated receives each repeated decision
+   */
+  private record Correction(
+      int limit,
+      Predicate<ExecutableDecision> changesState,
+      Consumer<ExecutableDecision> onRepeated) {
+    Correction(int limit, Predicate<ExecutableDecision> changesState) {
+      this(limit, changesState, decision -> {});
+    }
+  }
 
   private static final Duration MAX_RECHECK_INTERVAL = Duration.ofMinutes(1);
 
@@ -891,36 +911,7 @@ public final class ClusterController {
     memoryRecorder.recordAttributes(now);
     handovers.update(now);
     memoryRecorder.adjustToClock(now);
-    ExecutableDecision decision = transitionPlanner.plan(state(), now);
-    ClusterState withNotes =
-        UnmanagedResourceRecorder.update(
-            state(), decision.decision().executionPolicy().unmanaged(), plannedStarts);
-    if (withNotes != state()) {
-      // Resources that were unmanaged until now are probed first.
-      current.set(withNotes);
-      token = token.next();
-      decision = transitionPlanner.plan(state(), now);
-    }
-    for (ClusterState settled = MigrationTargets.settleNeglected(state(), decision.decision(), now);
-        settled != state();
-        settled = MigrationTargets.settleNeglected(state(), decision.decision(), now)) {
-      current.set(settled);
-      decision = transitionPlanner.plan(state(), now);
-    }
-    if (claims.restoreKnownClaims(decision.decision(), now)) {
-      sessions.update(now);
-      decision = transitionPlanner.plan(state(), now);
-    }
-    for (int i = 0;
-        i < MAX_CONDITION_DEPTH && memoryRecorder.recordConditions(decision, now);
-        i++) {
-      decision = transitionPlanner.plan(state(), now);
-    }
-    if (memoryRecorder.recordDecision(decision, now)
-        && decision.decision().executionPolicy().timedWaits().readsLocations()) {
-      decision = transitionPlanner.plan(state(), now);
-      memoryRecorder.recordDecision(decision, now);
-    }
+    ExecutableDecision decision = decide(corrections(plannedStarts, now), now);
     waitTimer.set(decision.decision().executionPolicy().timedWaits().nextDecision(), now);
     transitionPlanner.adoptLastDecision(token);
     listener.transitionPlanned(decision, state());
@@ -942,6 +933,67 @@ public final class ClusterController {
     activeTransition = transition;
     latestTransition = transition;
     planning.planMade();
+  }
+
+  /** Decides, and decides again whenever a correction has changed the state. */
+  private ExecutableDecision decide(List<Correction> corrections, Instant now) {
+    ExecutableDecision decision = transitionPlanner.plan(state(), now);
+    for (Correction correction : corrections) {
+      for (int i = 0; i < correction.limit() && correction.changesState().test(decision); i++) {
+        decision = transitionPlanner.plan(state(), now);
+        correction.onRepeated().accept(decision);
+      }
+    }
+    return decision;
+  }
+
+  private List<Correction> corrections(Set<Instance> plannedStarts, Instant now) {
+    return List.of(
+        new Correction(1, decision -> noteUnmanagedResources(decision, plannedStarts)),
+        new Correction(MAX_MIGRATION_ROUNDS, decision -> settleMigrations(decision, now)),
+        new Correction(1, decision -> restoreClaims(decision, now)),
+        new Correction(
+            MAX_CONDITION_DEPTH, decision -> memoryRecorder.recordConditions(decision, now)),
+        new Correction(
+            1,
+            decision -> recordLocations(decision, now),
+            decision -> memoryRecorder.recordDecision(decision, now)));
+  }
+
+  /** Resources that were unmanaged until now are probed first, which needs a new token. */
+  private boolean noteUnmanagedResources(ExecutableDecision decision, Set<Instance> plannedStarts) {
+    ClusterState withNotes =
+        UnmanagedResourceRecorder.update(
+            state(), decision.decision().executionPolicy().unmanaged(), plannedStarts);
+    if (withNotes == state()) {
+      return false;
+    }
+    current.set(withNotes);
+    token = token.next();
+    return true;
+  }
+
+  private boolean settleMigrations(ExecutableDecision decision, Instant now) {
+    ClusterState settled = MigrationTargets.settleNeglected(state(), decision.decision(), now);
+    if (settled == state()) {
+      return false;
+    }
+    current.set(settled);
+    return true;
+  }
+
+  /** Returns whether a rule reads the locations that have changed. */
+  private boolean recordLocations(ExecutableDecision decision, Instant now) {
+    return memoryRecorder.recordDecision(decision, now)
+        && decision.decision().executionPolicy().timedWaits().readsLocations();
+  }
+
+  private boolean restoreClaims(ExecutableDecision decision, Instant now) {
+    if (!claims.restoreKnownClaims(decision.decision(), now)) {
+      return false;
+    }
+    sessions.update(now);
+    return true;
   }
 
   private List<UnfinishedOperation> unfinishedOperations() {
