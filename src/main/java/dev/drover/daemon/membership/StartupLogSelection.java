@@ -15,14 +15,12 @@ import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.replica.LogStore;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.Address;
-import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +32,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares log epochs with the other members at startup, then opens, joins or creates a log. The
- * log with the highest epoch wins. A member that reaches no other one waits.
+ * Compares log epochs with the other members at startup, then opens, joins or creates a log, as
+ * {@link LogSituation} chooses.
  */
 public final class StartupLogSelection implements OpenLog {
   private final Supplier<SiteConfiguration> site;
@@ -312,15 +310,14 @@ public final class StartupLogSelection implements OpenLog {
    * member has an entry yet. It must create the cluster together with them instead.
    */
   boolean joinsClusterWithoutEntry() throws IOException {
-    return replica != null && isJoining() && mayCreateCluster() && !hasEntry();
+    return replica != null
+        && isJoining()
+        && LogSituation.mayCreateCluster(site.get(), hasFormerLog(), otherMembers)
+        && !hasEntry();
   }
 
-  private boolean mayCreateCluster() {
-    return !store.folder().damagedLogs().exist()
-        && !hasPreviousLog
-        && names().contains(site.get().node())
-        && otherMembers.mayCreateCluster(
-            otherNames(), LogIdentity.initial(site.get().cluster()).id().toString());
+  private boolean hasFormerLog() {
+    return store.folder().damagedLogs().exist() || hasPreviousLog;
   }
 
   /** Returns whether another member has continued without this one, whose log is open. */
@@ -384,57 +381,62 @@ public final class StartupLogSelection implements OpenLog {
       daemonLogger.log(
           "this member had joined the cluster but received no entry: it starts without a log");
     }
-    Optional<LogIdentity> ownLog = ownLog();
-    Optional<ClusterMessage.LogStatus> highestStatus = otherMembers.withHighestEpoch();
-    long highestEpoch = highestStatus.map(ClusterMessage.LogStatus::epoch).orElse(-1L);
-    if (ownLog.isPresent() && highestEpoch <= ownLog.get().epoch()) {
-      openOwnLog(ownLog.get(), highestStatus);
-    } else if (ownLog.isEmpty() && mayCreateCluster()) {
-      daemonLogger.log("creating a new cluster of " + names());
-      createdCluster = true;
-      open(store.createCluster(LogIdentity.initial(site.get().cluster()), members()));
-    } else if (highestStatus.isPresent() && !otherMembers.noneHasEntry()) {
-      join(ownLog, highestStatus.get());
-    } else {
-      unopenedLog = UnopenedLog.ofNewCluster(otherMembers.silentAmong(otherNames()));
-    }
-  }
-
-  private void openOwnLog(LogIdentity ownLog, Optional<ClusterMessage.LogStatus> highestStatus)
-      throws IOException {
-    unopenedLog = UnopenedLog.maybeOutdated(awaitedNames());
-    boolean conflict =
-        highestStatus.isPresent()
-            && highestStatus.get().epoch() == ownLog.epoch()
-            && !highestStatus.get().groupId().equals(ownLog.id().toString());
-    if (conflict) {
-      unopenedLog = UnopenedLog.differingFrom(highestStatus.get().node(), store.folder().folder());
-      daemonLogger.warn(
-          "`%s` has a different log of the same epoch `%d`: no log is opened%nhint: if one of them was restored from a backup, empty its directory `%s`"
-              .formatted(highestStatus.get().node(), ownLog.epoch(), store.folder().folder()));
-    } else if (isPartnerWithoutCopy() && storedPeerContact() == PeerContactSinceBoot.NONE) {
-      unopenedLog = UnopenedLog.lastCopy(otherNames().get(0));
-    } else if (knowsLatestEpoch() || storedPeerContact() != PeerContactSinceBoot.NONE) {
-      continuesKilledProcess = storedPeerContact() == PeerContactSinceBoot.ESTABLISHED;
-      if (storedPeerContact() == PeerContactSinceBoot.NONE) {
-        metAfterAbsence = new HashSet<>(otherNames());
-        otherMembers.silentAmong(otherNames()).forEach(metAfterAbsence::remove);
-      }
+    LogChoice choice = readSituation().choose();
+    if (choice instanceof LogChoice.Open open) {
+      // This is the cause that `status` gives if the log cannot be opened.
+      unopenedLog = UnopenedLog.maybeOutdated(awaitedNames());
+      continuesKilledProcess = open.continuesKilledProcess();
+      metAfterAbsence = open.metAfterAbsence();
       open(store.open());
-    } else {
-      awaitOtherMembers(ownLog);
+    } else if (choice instanceof LogChoice.Create) {
+      createCluster();
+    } else if (choice instanceof LogChoice.Join join) {
+      join(join.other());
+    } else if (choice instanceof LogChoice.Wait wait) {
+      await(wait.cause());
     }
   }
 
-  private void awaitOtherMembers(LogIdentity ownLog) {
-    if (!isWaiting) {
-      isWaiting = true;
-      daemonLogger.log(
-          "waiting for one of %s: another member may have continued while this one was down"
-              .formatted(awaitedNames()));
-    }
-    if (otherNames().size() == 1 && hasLedAlone(ownLog)) {
-      unopenedLog = UnopenedLog.ledAlone(otherNames().get(0));
+  private LogSituation readSituation() throws IOException {
+    LogIdentity identity = ownLog().orElse(null);
+    LogSituation.OwnLog own =
+        identity == null
+            ? null
+            : new LogSituation.OwnLog(
+                identity,
+                storedPeerContact(),
+                Files.exists(openedMarker()) && hasEntry(),
+                hasLedAlone(identity));
+    return new LogSituation(site.get(), store.folder().folder(), own, hasFormerLog(), otherMembers);
+  }
+
+  private void createCluster() throws IOException {
+    daemonLogger.log("creating a new cluster of " + LogSituation.names(site.get()));
+    createdCluster = true;
+    List<RaftMember> members =
+        LogSituation.members(site.get()).stream().map(StartupLogSelection::raftMember).toList();
+    open(store.createCluster(LogIdentity.initial(site.get().cluster()), members));
+  }
+
+  private void await(UnopenedLog cause) throws IOException {
+    unopenedLog = cause;
+    switch (cause.reason()) {
+      case DIFFERENT_ORIGIN ->
+          daemonLogger.warn(
+              "`%s` has a different log of the same epoch `%d`: no log is opened%nhint: if one of them was restored from a backup, empty its directory `%s`"
+                  .formatted(
+                      cause.members().get(0), ownLog().orElseThrow().epoch(), cause.detail()));
+      case MAYBE_OUTDATED, LED_ALONE -> {
+        if (!isWaiting) {
+          isWaiting = true;
+          daemonLogger.log(
+              "waiting for one of %s: another member may have continued while this one was down"
+                  .formatted(awaitedNames()));
+        }
+      }
+      default -> {
+        // `status` explains the others.
+      }
     }
   }
 
@@ -444,16 +446,6 @@ public final class StartupLogSelection implements OpenLog {
     } catch (IOException reportedWhenTheLogIsOpened) {
       return false;
     }
-  }
-
-  /** Whether the other of two members cannot tell any more if it has continued without this one. */
-  private boolean isPartnerWithoutCopy() throws IOException {
-    List<String> others = otherNames();
-    return others.size() == 1
-        && !site.get().nodeList().isChanging(others.get(0))
-        && otherMembers.hasNoCopy(others.get(0))
-        && Files.exists(openedMarker())
-        && hasEntry();
   }
 
   /** Is missing after release 0.3.0 or earlier, in which a member deleted its log at a shutdown. */
@@ -529,9 +521,8 @@ public final class StartupLogSelection implements OpenLog {
     return replica != null;
   }
 
-  private void join(Optional<LogIdentity> ownLog, ClusterMessage.LogStatus highestStatus)
-      throws IOException {
-    if (ownLog.isPresent()) {
+  private void join(ClusterMessage.LogStatus highestStatus) throws IOException {
+    if (ownLog().isPresent()) {
       daemonLogger.warn(
           "`%s` has a later log, of epoch `%d`: this member sets its own aside"
               .formatted(highestStatus.node(), highestStatus.epoch()));
@@ -559,35 +550,9 @@ public final class StartupLogSelection implements OpenLog {
     }
   }
 
-  /** Returns the members that may have had a vote. */
-  private List<RaftMember> members() {
-    NodeList nodes = site.get().nodeList();
-    return nodes.members().stream()
-        .filter(member -> !nodes.isIn(NodeList.Phase.AWAITED, member.name()))
-        .map(StartupLogSelection::raftMember)
-        .toList();
-  }
-
-  /**
-   * Returns whether a later epoch would have been reported by now. After a change of nodes, only
-   * the partner in a former pair is certain to know of one.
-   */
-  private boolean knowsLatestEpoch() {
-    NodeList nodes = site.get().nodeList();
-    if (nodes.version() == 0) {
-      return otherNames().isEmpty() || !otherMembers.isEmpty();
-    }
-    List<String> awaited = awaitedNames();
-    return otherMembers.silentAmong(awaited).isEmpty()
-        || awaited.stream().anyMatch(otherMembers::hasLog);
-  }
-
   /** Returns the members for whose status this one waits before it opens its log. */
   public List<String> awaitedNames() {
-    NodeList nodes = site.get().nodeList();
-    List<String> established =
-        otherNames().stream().filter(name -> !nodes.isChanging(name)).toList();
-    return established.isEmpty() ? otherNames() : established;
+    return LogSituation.awaitedNames(site.get());
   }
 
   /** Counts the voters that the cluster should have now. */
@@ -600,12 +565,8 @@ public final class StartupLogSelection implements OpenLog {
     return replica != null && replica.hasVote(member);
   }
 
-  private List<String> names() {
-    return members().stream().map(RaftMember::name).toList();
-  }
-
   private List<String> otherNames() {
-    return names().stream().filter(name -> !name.equals(site.get().node())).toList();
+    return LogSituation.otherNames(site.get());
   }
 
   /** Collects what the replication of a member needs. */
