@@ -46,10 +46,7 @@ public record ChangedChecks(
       return NONE;
     }
     CommandResponse response = store.request(new TryChangedChecks(after.name(), after.text()));
-    String refusal =
-        response.result().isUnknownCommand()
-            ? "the leader runs an older release"
-            : response.text().lines().findFirst().orElse("no response");
+    String refusal = response.text().lines().findFirst().orElse("no response");
     Optional<CheckTrial.Batch> batch = JsonResponse.read(response, CheckTrial.Batch.class);
     if (batch.isPresent()) {
       return new ChangedChecks(batch.get().trials(), null, false);

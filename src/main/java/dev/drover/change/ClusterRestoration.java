@@ -22,7 +22,6 @@ import dev.drover.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.protocol.OperatorRequest.ExportState;
 import dev.drover.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
-import dev.drover.rules.source.StoredRules;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
 import java.io.IOException;
@@ -72,7 +71,6 @@ public final class ClusterRestoration {
       warnAboutMasks(saved.configuration());
     }
     if (plan.hasNewRules()) {
-      PolicySupport.require(new StoredRules(backup.rules()), store::request);
       if (mode.isGuarded()) {
         throw new FailedCommandException(
             "nothing was changed: the backup has other rules, so `%s` cannot tell what would stop or move%nhint: omit `%1$s`"

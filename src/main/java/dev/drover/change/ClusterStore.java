@@ -285,13 +285,10 @@ public final class ClusterStore implements ConfigurationStore {
     return override.kind() == ConfigurationOverride.Kind.LOCATION;
   }
 
-  /** A leader of an older release cannot tell. */
   @Override
   public void requireCurrent() throws IOException {
     CommandResponse response = session.send(new ConfirmConfigurationIndex());
-    if (!response.result().isUnknownCommand()
-        && Long.parseLong(FailedCommandException.requireSuccess(response).text())
-            != shown.index()) {
+    if (Long.parseLong(FailedCommandException.requireSuccess(response).text()) != shown.index()) {
       throw new FailedCommandException(
           "the configuration was changed concurrently\nhint: run the command again");
     }

@@ -205,13 +205,7 @@ public final class ConfigurationChange {
       return unchanged(target);
     }
     Step preview =
-        () -> {
-          CommandResponse response =
-              store.preview(after, overrides, edited.isForAdministrators && !mode.isSimulation);
-          return response.result().isUnknownCommand() && !mode.isGuarded()
-              ? store.preview(after)
-              : response;
-        };
+        () -> store.preview(after, overrides, edited.isForAdministrators && !mode.isSimulation);
     return carryOut(target, preview, () -> store.replace(after, overrides));
   }
 
@@ -257,7 +251,7 @@ public final class ConfigurationChange {
     store.setForecastScope(needsForecast ? scope : ForecastScope.BRIEF);
     CommandResponse effect = needsPreview ? preview.run() : CommandResponse.ok("");
     CommandResponse verdict = effect;
-    if (mode.isGuarded() && (effect.succeeded() || effect.result().isUnknownCommand())) {
+    if (mode.isGuarded() && effect.succeeded()) {
       verdict =
           new ForecastJudge(mode, target.subjects)
               .judge(effect.result().preview(), store.findUnpredictable(target.subjects))

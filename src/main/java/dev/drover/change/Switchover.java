@@ -55,10 +55,6 @@ public final class Switchover {
   public static Switchover begin(ClusterStore store, BeginSwitchover request) throws IOException {
     ConfigurationText configuration = store.read();
     CommandResponse response = store.request(request);
-    if (response.result().isUnknownCommand()) {
-      throw new FailedCommandException(
-          "nothing was changed: the leader runs an older release, which has no switchover\nhint: upgrade it first, or use `drover resource move --wait` and `drover resource clear`");
-    }
     SwitchoverReport report =
         JsonResponse.read(FailedCommandException.requireSuccess(response), SwitchoverReport.class)
             .orElseThrow(

@@ -123,8 +123,7 @@ public final class CommandClient {
       OperatorRequest.ShowStatus request, @Nullable EncodedResponse local) throws IOException {
     OperatorRequest.Encoded encoded = request.encode();
     try (CommandSession session = open()) {
-      return LegacyResponseAdapter.exchange(
-          request, same -> session.complete(encoded.verb(), encoded.arguments().values(), local));
+      return session.complete(encoded.verb(), encoded.arguments().values(), local);
     }
   }
 
@@ -164,12 +163,8 @@ public final class CommandClient {
       if (request.changesCluster()) {
         InterruptionNotice.changeSent();
       }
-      return LegacyResponseAdapter.exchange(
-          request,
-          each -> {
-            OperatorRequest.Encoded encoded = each.encode();
-            return sendRaw(encoded.verb(), encoded.arguments().values());
-          });
+      OperatorRequest.Encoded encoded = request.encode();
+      return sendRaw(encoded.verb(), encoded.arguments().values());
     }
 
     /** Sends a verb with its arguments, and returns the response as it arrives. */

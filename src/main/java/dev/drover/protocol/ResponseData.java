@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a response that programs read; the text of a response is for people. It contains no
- * secrets. Members of older releases send none, and drop it when they forward a response.
+ * secrets.
  *
  * @param configuration describes the configuration that the text shows
  * @param preview what a change would cause; null if that is unknown

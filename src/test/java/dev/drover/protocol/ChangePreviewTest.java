@@ -3,13 +3,10 @@ package dev.drover.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.common.DefaultScheduler;
-import dev.drover.client.LegacyResponseAdapter;
 import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.plan.Decision;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
-import dev.drover.protocol.OperatorRequest.ConfigurationFile;
-import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.scenario.InitialStatus;
@@ -42,14 +39,8 @@ class ChangePreviewTest {
             Instant.parse("2026-01-01T00:00:00Z"));
     CommandResponse response =
         ChangePreview.of(decision, List.of()).toResponse(ChangeReport.withWarnings(decision));
-    CommandResponse ofOlderLeader =
-        LegacyResponseAdapter.exchange(
-            new PreviewConfiguration(
-                new ConfigurationFile("c.yaml", cluster, false, false), List.of(), false),
-            request -> CommandResponse.ok(response.text()));
 
     assertThat(response.text()).containsPattern("Start +web");
     assertThat(response.result().preview().hasActions()).isEqualTo(hasActions);
-    assertThat(ofOlderLeader.result().preview().hasActions()).isEqualTo(hasActions);
   }
 }

@@ -43,10 +43,6 @@ public final class OutageGuard {
 
   private CommandResponse judgeAndSend(OperatorRequest command, Sender sender) throws IOException {
     CommandResponse response = sender.send(new PredictOutages(command.encode()));
-    if (isSafe && response.result().isUnknownCommand()) {
-      return CommandResponse.rejected(
-          "nothing was changed: the leader runs an older release, which cannot tell whether a service would be down\nhint: upgrade it first, or omit `--safe`");
-    }
     Optional<CommandResponse> rejection = judge(response);
     if (rejection.isPresent()) {
       return rejection.get();
@@ -58,14 +54,10 @@ public final class OutageGuard {
             : command);
   }
 
-  /**
-   * Checks a change of overrides. With an older leader, only its preview decides about {@code
-   * --safe}.
-   */
+  /** Checks a change of overrides. */
   public Optional<CommandResponse> checkChange(OperatorRequest command, Sender sender)
       throws IOException {
-    CommandResponse response = sender.send(new PredictOutages(command.encode()));
-    return response.result().isUnknownCommand() ? Optional.empty() : judge(response);
+    return judge(sender.send(new PredictOutages(command.encode())));
   }
 
   private Optional<CommandResponse> judge(CommandResponse response) {

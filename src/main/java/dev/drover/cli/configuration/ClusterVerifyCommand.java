@@ -124,16 +124,14 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
       if (rulesFolder == null) {
         CommandResponse response =
             store.request(new VerifyConfiguration(output.isJson(), suppressionTexts));
-        if (!response.result().isUnknownCommand()) {
-          ChangePreview found = FailedCommandException.requireSuccess(response).result().preview();
-          return print(response.text(), found != null && !found.warnings().isEmpty());
-        }
+        ChangePreview found = FailedCommandException.requireSuccess(response).result().preview();
+        return print(response.text(), found != null && !found.warnings().isEmpty());
       }
       return verifyClusterHere(store, client, suppressions);
     }
   }
 
-  /** Runs the checks on this machine, for other rules than the cluster's or for an older leader. */
+  /** Runs the checks on this machine, for other rules than the cluster's. */
   private int verifyClusterHere(
       ClusterStore store, CommandClient client, List<Suppression> suppressions)
       throws IOException, InputException {
@@ -156,9 +154,7 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
       }
     }
     collector.addUnchecked(
-        rulesFolder == null
-            ? "the nodes' agents and units, and the cluster's own checks: the leader runs an older release"
-            : "the nodes' agents and units: only the cluster's own rules can check them");
+        "the nodes' agents and units: only the cluster's own rules can check them");
     if (!export.succeeded()) {
       collector.addUnchecked(
           "moves, bans and other overrides: reading them needs the role `administer`");

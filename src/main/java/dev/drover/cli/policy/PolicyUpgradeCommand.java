@@ -1,6 +1,5 @@
 package dev.drover.cli.policy;
 
-import dev.drover.change.PolicySupport;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
@@ -85,7 +84,6 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
     }
     CopyConversion.Result result = CopyConversion.convert(stored.ruleFiles(), BuiltInRules.read());
     StoredRules policy = StoredRules.ofFiles(result.files());
-    PolicySupport.require(policy, sender::send);
     save(
         result,
         Objects.requireNonNullElse(target, Path.of(PolicyInitCommand.DEFAULT_FOLDER)),

@@ -2,7 +2,6 @@ package dev.drover.cli.policy;
 
 import dev.drover.change.ClusterStore;
 import dev.drover.change.FailedCommandException;
-import dev.drover.change.PolicySupport;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.ProgressOption;
@@ -79,7 +78,6 @@ final class RulesDeployment {
    */
   int run(CommandSender sender, StoredRules rules, long expectedIndex, Runnable printWarnings)
       throws IOException {
-    PolicySupport.require(rules, sender::send);
     int previewExitCode = preview(sender, rules);
     if (previewExitCode != ExitCode.OK.number() && (isDryRun || !isForced)) {
       return previewExitCode;
@@ -99,8 +97,6 @@ final class RulesDeployment {
   private int preview(CommandSender sender, StoredRules rules) throws IOException {
     progress.begin("Compiling the rules, and simulating their effect", sender.err());
     CommandResponse response = sender.send(new PreviewRules(rules.entries(), isForced || isDryRun));
-    return response.result().isUnknownCommand() && !isDryRun
-        ? ExitCode.OK.number()
-        : sender.print(response);
+    return sender.print(response);
   }
 }

@@ -69,10 +69,6 @@ final class NodeChangeClient implements AutoCloseable {
   /** Sends a request that is answered with the nodes. */
   void send(OperatorRequest request) throws IOException, GeneralSecurityException {
     CommandResponse response = session.send(request);
-    if (response.result().isUnknownCommand()) {
-      throw new FailedCommandException(
-          "the leader runs an older release that cannot change nodes\nhint: upgrade all nodes first");
-    }
     use(FailedCommandException.requireSuccess(response));
   }
 

@@ -1,6 +1,5 @@
 package dev.drover.cli.simulation;
 
-import dev.drover.change.ClusterBackup;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.FailedCommandException;
 import dev.drover.change.ObservationCollector;
@@ -31,7 +30,6 @@ import dev.drover.model.fact.Voters;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
-import dev.drover.protocol.OperatorRequest.ExportState;
 import dev.drover.protocol.OperatorRequest.ShowState;
 import dev.drover.recording.RecordingFormat;
 import dev.drover.recording.RecordingMask;
@@ -159,13 +157,9 @@ record ExploredCluster(
         .withAttributesOf(new StoredRules(snapshot.rules()).ruleFiles());
   }
 
-  /** Reads the present state. An older leader exports only its configuration and rules. */
   private static ClusterStateSnapshot readSnapshot(CommandSession session)
       throws IOException, InputException {
     CommandResponse response = session.send(new ShowState());
-    if (response.result().isUnknownCommand()) {
-      return ClusterBackup.snapshotIn(session.send(new ExportState()));
-    }
     return RecordingFormat.decodeBase64(
         FailedCommandException.requireSuccess(response).text(),
         "the state",

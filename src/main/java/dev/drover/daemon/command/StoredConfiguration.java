@@ -5,7 +5,6 @@ import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.state.ClusterStateSnapshot;
@@ -90,14 +89,8 @@ public final class StoredConfiguration {
             .apply(file, snapshot.nodes());
   }
 
-  /** Replaces the file and removes overrides: in one entry, or in two if a member is older. */
+  /** Replaces the file and removes overrides, in one entry. */
   public void replace(ApplyConfiguration change, String author, Consumer<CommandResponse> respond) {
-    List<ConfigurationOverride> removals = change.removals();
-    boolean isCombined =
-        !removals.isEmpty()
-            && versions
-                .nodesBefore(Capability.OVERRIDE_REMOVALS, context.site().memberNames())
-                .isEmpty();
     append(
         new LogEntry.ConfigurationChange(
             change.expectedIndex(),
@@ -105,14 +98,8 @@ public final class StoredConfiguration {
             change.file().text(),
             author,
             context.currentTimeMillis(),
-            isCombined ? removals : null),
-        response -> {
-          if (isCombined || removals.isEmpty() || !response.succeeded()) {
-            respond.accept(response);
-          } else {
-            changeOverrides(removals, author, respond);
-          }
-        });
+            change.removals().isEmpty() ? null : change.removals()),
+        respond);
   }
 
   public void changeOverrides(

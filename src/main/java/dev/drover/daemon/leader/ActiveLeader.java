@@ -17,7 +17,6 @@ import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.membership.NetworkCheck;
 import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.messaging.MessageSender;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.watchdog.LeaseClock;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SafeToRunTwice;
@@ -84,7 +83,6 @@ public final class ActiveLeader
       Supplier<NodeList> nodes,
       NodeEventLoop loop,
       MessageSender messageSender,
-      NodeProtocolVersions versions,
       Supplier<Set<String>> reachableNodes,
       Supplier<Set<String>> fencingMembers,
       NodeLossConfirmation lossConfirmation,
@@ -587,13 +585,9 @@ public final class ActiveLeader
    */
   private void sendOperation(OperationAssignment assignment) {
     String node = assignment.operation().node();
-    if (dependencies.versions().wouldDisregardChecks(assignment)) {
-      operationUnanswered(assignment, node + " runs a release without `checks` and `roles`");
-    } else {
-      dependencies
-          .messageSender()
-          .send(node, new ClusterMessage.OperationAssignmentMessage(assignment));
-    }
+    dependencies
+        .messageSender()
+        .send(node, new ClusterMessage.OperationAssignmentMessage(assignment));
   }
 
   @Override

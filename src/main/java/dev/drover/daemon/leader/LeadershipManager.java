@@ -433,7 +433,6 @@ public final class LeadershipManager implements PausableLeadership {
               () -> context.site().nodeList(),
               context.loop(),
               messaging.sender(),
-              messaging.protocolVersions(),
               reachableNodes::names,
               reachableNodes::members,
               lossConfirmation,

@@ -153,7 +153,7 @@ public final class HealthExchange implements AutoCloseable {
     MemberHealth health = ownHealth(problem, isBlocked);
     // A blocked event loop does not learn of a member that connects for the first time.
     List<String> recipients = new ArrayList<>(view.recipients());
-    messaging.connections().nodesThatAnnounced(Capability.HEALTH).stream()
+    messaging.connections().nodesThatAnnounced(Capability.SUPPORTED_RELEASE).stream()
         .filter(name -> context.site().member(name).isPresent())
         .forEach(recipients::add);
     messaging.connections().sendFromAnyThread(recipients, health);
@@ -248,7 +248,7 @@ public final class HealthExchange implements AutoCloseable {
 
   /** Returns whether a member runs a release that reports its health, and can give up its vote. */
   public boolean understandsHealth(String member) {
-    return messaging.protocolVersions().isUnderstoodBy(member, Capability.HEALTH);
+    return messaging.protocolVersions().hasReportedSupported(member);
   }
 
   /** Returns whether a member sends heartbeats, and its daemon has finished starting. */

@@ -27,9 +27,6 @@ public record Messaging(
         connections,
         sender,
         new PendingRequests(context.loop(), sender, responseTimeout),
-        new NodeProtocolVersions(
-            context.node(),
-            () -> context.site().replicatedNodes() != null,
-            context.logger()::warn));
+        new NodeProtocolVersions(context.node(), context.logger()::warn));
   }
 }

@@ -8,7 +8,6 @@ import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
-import dev.drover.protocol.Capability;
 import java.util.List;
 
 /**
@@ -41,13 +40,11 @@ final class TakeoverAgreement {
       return;
     }
     List<String> members = context.site().memberNames();
-    if (members.stream().anyMatch(name -> versions.hasReportedOlder(name, Capability.TAKEOVER))
-        || members.size() != 2
-        || !SafeToRunTwice.permitsTakeover(replicatedState.appliedConfiguration())) {
-      setAgreed(leader, false);
-    } else if (versions.nodesBefore(Capability.TAKEOVER, members).isEmpty()) {
-      setAgreed(leader, true);
-    }
+    setAgreed(
+        leader,
+        members.size() == 2
+            && members.stream().noneMatch(versions::isUnsupported)
+            && SafeToRunTwice.permitsTakeover(replicatedState.appliedConfiguration()));
   }
 
   private void setAgreed(ActiveLeader leader, boolean isAgreed) {

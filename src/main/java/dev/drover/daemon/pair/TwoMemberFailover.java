@@ -25,7 +25,6 @@ import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
-import dev.drover.protocol.Capability;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.recording.Decider;
@@ -529,8 +528,7 @@ public final class TwoMemberFailover implements PairFailover {
         && site.members().size() == 2
         && site.workerNodes().isEmpty()
         && site.nodeList().change() == null
-        && site.memberNames().stream()
-            .noneMatch(name -> versions.hasReportedOlder(name, Capability.TAKEOVER));
+        && site.memberNames().stream().noneMatch(versions::isUnsupported);
   }
 
   private void takeOverWithoutFencing(RaftReplica replica, PairState.Loss loss) {

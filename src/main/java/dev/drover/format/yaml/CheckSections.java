@@ -1,6 +1,7 @@
 package dev.drover.format.yaml;
 
 import dev.drover.format.configuration.CheckMistake;
+import dev.drover.model.CompoundDuration;
 import dev.drover.model.RoleCommand;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.SettingSet;
@@ -58,8 +59,7 @@ public final class CheckSections {
       }
     }
     for (String key : DURATION_KEYS) {
-      settings.computeIfPresent(
-          key, (same, value) -> problems.simplifyDuration(key, value, check.valuePosition(key)));
+      settings.computeIfPresent(key, (same, value) -> CompoundDuration.simplifyValues(value));
     }
     CheckConfig read = new CheckConfig(name, settings);
     for (CheckMistake each : CheckMistake.findAll(read)) {
@@ -78,13 +78,6 @@ public final class CheckSections {
           check.texts(key).stream().map(YamlNode.Scalar::value).collect(Collectors.joining(", ")));
     }
     return Optional.ofNullable(check.text(key));
-  }
-
-  /** Whether a check in a file has a map or list as {@code post}, which 0.4.0 cannot read. */
-  public static boolean hasStructuredBody(YamlNode node) {
-    return findChecks(node)
-        .map(check -> YamlNodes.get(check, "post"))
-        .anyMatch(body -> body != null && !(body instanceof YamlNode.Scalar));
   }
 
   /** Returns the keys of all checks in a file, also those of templates that nothing uses. */

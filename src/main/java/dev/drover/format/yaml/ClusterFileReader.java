@@ -108,18 +108,6 @@ public final class ClusterFileReader {
   }
 
   /**
-   * Returns the durations with a fraction or several units in a text.
-   *
-   * @throws InputException if the text is invalid
-   */
-  public static List<SimplifiedDuration> findCompoundDurations(String text, String source)
-      throws InputException {
-    ProblemCollector problems = ProblemCollector.forStoredText(source);
-    read(text, problems);
-    return problems.compoundDurations();
-  }
-
-  /**
    * Checks a text that a command has changed. What the first release accepted is only a problem if
    * the text did not contain it before.
    *

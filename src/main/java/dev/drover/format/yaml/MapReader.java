@@ -3,6 +3,7 @@ package dev.drover.format.yaml;
 import dev.drover.format.OptionDefinition.OptionType;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.yaml.YamlNode.TextPosition;
+import dev.drover.model.CompoundDuration;
 import dev.drover.model.DurationParser;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
@@ -367,7 +368,7 @@ public final class MapReader {
         key,
         OptionType.DURATION.expectation(),
         text ->
-            Optional.of(problems.simplifyDuration(key, text, valuePosition(key)))
+            Optional.of(CompoundDuration.simplifyValues(text))
                 .filter(DURATION.asMatchPredicate())
                 .flatMap(DurationParser::parse));
   }

@@ -7,6 +7,7 @@ import dev.drover.format.OptionDefinition.OptionType;
 import dev.drover.format.Prose;
 import dev.drover.format.configuration.ConfigurationBuilder;
 import dev.drover.format.yaml.YamlNode.TextPosition;
+import dev.drover.model.CompoundDuration;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
 import dev.drover.model.task.Task;
@@ -157,7 +158,7 @@ public final class OperationReader {
   }
 
   private String readInterval(String written, TextPosition position) {
-    String interval = problems.simplifyDuration("interval", written, position);
+    String interval = CompoundDuration.simplifyValues(written);
     String expected = "an interval: " + OptionType.DURATION.expectation();
     if (OptionType.DURATION.wasAccepted(interval)) {
       problems.addUnlessStored(position, interval, expected, null);

@@ -5,7 +5,6 @@ import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.Prose;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.yaml.YamlNode.TextPosition;
-import dev.drover.model.CompoundDuration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -23,7 +22,6 @@ public final class ProblemCollector {
   private final List<InputProblem> problems = new ArrayList<>();
   private final List<InputProblem> warnings = new ArrayList<>();
   private final List<InputProblem> ignoredKeys = new ArrayList<>();
-  private final List<SimplifiedDuration> compoundDurations = new ArrayList<>();
 
   public ProblemCollector(String source) {
     this(source, false, problem -> false);
@@ -118,19 +116,6 @@ public final class ProblemCollector {
     problems.add(
         new InputProblem(source, position.line(), position.column(), found, expected, suggestion));
     return new InputException(problems);
-  }
-
-  /** Returns a duration in the form that all releases read, and notes if it had another one. */
-  String simplifyDuration(String key, String text, TextPosition position) {
-    String simple = CompoundDuration.simplifyValues(text);
-    if (!simple.equals(text)) {
-      compoundDurations.add(new SimplifiedDuration(key, text, simple, position));
-    }
-    return simple;
-  }
-
-  List<SimplifiedDuration> compoundDurations() {
-    return List.copyOf(compoundDurations);
   }
 
   public List<InputProblem> problems() {

@@ -6,6 +6,7 @@ import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.OptionDefinition.OptionType;
 import dev.drover.format.configuration.OptionMistake;
 import dev.drover.format.yaml.YamlNode.TextPosition;
+import dev.drover.model.CompoundDuration;
 import dev.drover.model.Score;
 import dev.drover.model.config.SettingSet;
 import java.util.ArrayList;
@@ -102,7 +103,7 @@ public final class SettingReader {
           }
           if (OptionCatalogue.isCustom(name)) {
             // It stays as it is written, but rules of earlier releases would misread it.
-            problems.simplifyDuration(name, value, mapReader.valuePosition(name));
+            CompoundDuration.simplifyValues(value);
           } else {
             addUnknownOption(mapReader, name, scopes);
           }
@@ -143,7 +144,7 @@ public final class SettingReader {
           }
           if (name.equals(RECONNECT_INTERVAL)) {
             // It stays as it is written, because another text would restart the resource.
-            problems.simplifyDuration(name, value, mapReader.valuePosition(name));
+            CompoundDuration.simplifyValues(value);
           }
           return value;
         });
@@ -156,8 +157,7 @@ public final class SettingReader {
         option.type() == OptionType.DURATION
             || option.type() == OptionType.SIGNED_DURATION
             || option.name().equals(DELAY_BY_NODE);
-    String value =
-        hasDurations ? problems.simplifyDuration(option.name(), written, position) : written;
+    String value = hasDurations ? CompoundDuration.simplifyValues(written) : written;
     checkValue(option, option.accepts(value) ? value : written, position);
     return value;
   }

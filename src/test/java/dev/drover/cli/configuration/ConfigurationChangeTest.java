@@ -8,11 +8,9 @@ import dev.drover.change.ConfigurationChange;
 import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationChange.Result;
 import dev.drover.change.ConfigurationStore;
-import dev.drover.change.edit.ConfigurationEdit;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
-import dev.drover.protocol.ResponseData;
 import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
@@ -31,7 +29,6 @@ class ConfigurationChangeTest {
     private final Deque<String> changesOfOthers = new ArrayDeque<>();
     private final List<ConfigurationOverride> removedOverrides = new ArrayList<>();
     private int missingLeaders;
-    private boolean hasOldLeader;
     private String text = "nodes: [n1]\n";
     private String read = "";
     private List<String> disturbed = List.of();
@@ -55,10 +52,6 @@ class ConfigurationChangeTest {
         ConfigurationText configuration,
         List<ConfigurationOverride> removed,
         boolean isForAdministrators) {
-      if (hasOldLeader && !removed.isEmpty()) {
-        return CommandResponse.rejected("`config-plan-without` is not known here")
-            .withData(ResponseData.UNKNOWN_COMMAND);
-      }
       return hasUnknownPreview
           ? CommandResponse.ok("a text")
           : new ChangePreview(
@@ -168,18 +161,6 @@ class ConfigurationChangeTest {
         "nothing was changed, because `web` would stop or move\nhint: omit `--safe` to accept that",
         result.message());
     assertEquals(List.of(), store.removedOverrides);
-  }
-
-  @Test
-  void leaderOfTheFirstReleaseCannotConfirmThatAChangeIsSafe() throws IOException, InputException {
-    store.hasOldLeader = true;
-    ConfigurationEdit edit =
-        document -> document.replaceOverride(Kind.CLUSTER_OPTION, "", "batch-limit");
-    Result safe = new ConfigurationChange(store, new Mode(false, true, true)).run(edit);
-    assertTrue(safe.message().contains("the leader runs an older release"), safe::message);
-    assertEquals(List.of(), store.removedOverrides);
-    assertTrue(new ConfigurationChange(store, new Mode(false, false, true)).run(edit).isApplied());
-    assertEquals(1, store.removedOverrides.size());
   }
 
   @Test

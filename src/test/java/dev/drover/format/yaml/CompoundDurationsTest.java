@@ -3,12 +3,9 @@ package dev.drover.format.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.InputException;
 import dev.drover.model.DurationParser;
 import dev.drover.model.fact.Operation;
-import dev.drover.protocol.ClusterMessage.LogStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -72,27 +69,6 @@ class CompoundDurationsTest {
         new Operation("", "web", "stop", 0, true, Map.of("x-wait", "1m30s", "timeout", "1m30s"));
     assertThat(operation.millis("x-wait")).isEqualTo(Duration.ofSeconds(90).toMillis());
     assertThat(operation.timeoutMs()).isEqualTo(Duration.ofMinutes(1).toMillis());
-  }
-
-  @Test
-  void isNotStoredUntilAllMembersReadIt() {
-    NodeProtocolVersions versions = new NodeProtocolVersions("a", () -> false, warning -> {});
-    var check = new ClusterFileCompatibilityCheck(() -> List.of("a", "b"), versions);
-    String own = file(WEB.formatted("options: {x-wait: TIME}"), "1m30s");
-    versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 4, true));
-    for (String place : PLACES) {
-      assertThatThrownBy(() -> check.checkAddedDurations("c", file(place, "1m30s"), "c", own))
-          .as(place)
-          .hasMessageContaining("c:2: found `")
-          .hasMessageContaining("but b runs an older release");
-    }
-    assertThatThrownBy(() -> check.checkAddedDurations("c", own, "c", ""))
-        .hasMessageContaining("hint: write `90s`");
-    check.checkAddedDurations("c", own, "c", own);
-    check.checkAddedDurations("c", file(WEB.formatted("parameters: {t: TIME}"), "1m30s"), "c", "");
-
-    versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 5, true));
-    PLACES.forEach(place -> check.checkAddedDurations("c", file(place, "1m30s"), "c", ""));
   }
 
   /** Another text would count as a changed parameter, and restart the connection. */

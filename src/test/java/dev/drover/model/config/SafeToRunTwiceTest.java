@@ -3,13 +3,10 @@ package dev.drover.model.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
-import dev.drover.protocol.ClusterMessage.LogStatus;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -69,22 +66,6 @@ class SafeToRunTwiceTest {
     assertThat(SafeToRunTwice.permitsTakeover(read(text).configuration())).isTrue();
     assertThat(SafeToRunTwice.permitsTakeover(read(text.replace("false", "true")).configuration()))
         .isFalse();
-  }
-
-  @Test
-  void markIsRejectedUntilAllMembersAreUpgradedUnlessItWasStored() throws InputException {
-    NodeProtocolVersions versions = new NodeProtocolVersions("a", () -> false, warning -> {});
-    SafeToRunTwiceCheck check = new SafeToRunTwiceCheck(() -> List.of("a", "b"), versions);
-    ClusterState unmarked = read(file("{primitive: ip, agent: 'ocf:heartbeat:IPaddr2'}"));
-    ClusterState marked = read(file(ADDRESS));
-
-    versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 4, true));
-    assertThat(check.findProblem(marked.configuration(), unmarked).orElse(""))
-        .contains("b runs an older release");
-    assertThat(check.findProblem(marked.configuration(), marked)).isEmpty();
-
-    versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 5, true));
-    assertThat(check.findProblem(marked.configuration(), unmarked)).isEmpty();
   }
 
   private static ClusterState read(String text) throws InputException {

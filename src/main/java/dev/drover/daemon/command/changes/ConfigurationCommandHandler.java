@@ -56,7 +56,6 @@ public final class ConfigurationCommandHandler {
   private final StoredConfiguration stored;
   private final ClusterFileCompatibilityCheck compatibilityCheck;
   private final WatchdogLevelCheck watchdogLevelCheck;
-  private final SafeToRunTwiceCheck markCheck;
   private final LeadershipManager leadership;
   private final PrivateParameterSurvey privateParameters;
   private final VerificationHandler verification;
@@ -68,7 +67,6 @@ public final class ConfigurationCommandHandler {
       StoredConfiguration stored,
       ClusterFileCompatibilityCheck compatibilityCheck,
       WatchdogLevelCheck watchdogLevelCheck,
-      SafeToRunTwiceCheck markCheck,
       LeadershipManager leadership,
       PrivateParameterSurvey privateParameters,
       VerificationHandler verification,
@@ -78,7 +76,6 @@ public final class ConfigurationCommandHandler {
     this.stored = stored;
     this.compatibilityCheck = compatibilityCheck;
     this.watchdogLevelCheck = watchdogLevelCheck;
-    this.markCheck = markCheck;
     this.leadership = leadership;
     this.privateParameters = privateParameters;
     this.verification = verification;
@@ -185,8 +182,7 @@ public final class ConfigurationCommandHandler {
 
   private void checkSafetyOptions(Configuration next, LeaderCommandContext request) {
     Optional<String> problem =
-        markCheck
-            .findProblem(next, request.state())
+        SafeToRunTwiceCheck.findProblem(next, request.state())
             .or(
                 () ->
                     HandoverCheck.findProblem(
@@ -220,8 +216,7 @@ public final class ConfigurationCommandHandler {
             context.site().memberNames(),
             context.site().workerNodes().stream()
                 .filter(node -> !context.site().nodeList().isIn(NodeList.Phase.LEAVING, node))
-                .toList(),
-            stored.versions())
+                .toList())
         .check(configuration, present.state(), file.isForced() || file.isRestored());
     DroppedNodeCheck.check(
         ListedNodes.applyTo(configuration, present.snapshot().nodes()), present.state());
@@ -229,18 +224,9 @@ public final class ConfigurationCommandHandler {
       NewSettingsCheck.check(file.name(), configuration, present.state().configuration());
     }
     checkLevels(file, configuration);
-    compatibilityCheck.checkAddedBodies(file.name(), file.text(), present.snapshot());
     compatibilityCheck.checkAddedFormerNames(file.name(), file.text(), present.snapshot());
-    compatibilityCheck.checkAddedDurations(
-        file.name(),
-        file.text(),
-        present.snapshot().configurationName(),
-        present.snapshot().configurationText());
     compatibilityCheck.checkAddedOptions(
-        file.name(),
-        configuration,
-        present.snapshot().configurationName(),
-        present.state().configuration());
+        file.name(), configuration, present.state().configuration());
     compatibilityCheck.checkAddedKeysOfChecks(file.name(), file.text(), present.snapshot());
     return configuration;
   }

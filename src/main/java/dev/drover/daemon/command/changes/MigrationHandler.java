@@ -24,7 +24,6 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.ForecastScope;
 import dev.drover.protocol.MemberRequest.ShowUptime;
@@ -36,7 +35,6 @@ import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
 import dev.drover.state.ConfigurationOverride.Overrides;
 import dev.drover.state.StatusDraft;
-import dev.drover.transport.peer.SiteConfiguration;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -92,18 +90,7 @@ public final class MigrationHandler {
    * of the nodes.
    */
   public void export(ExportMigrationState command, LeaderCommandContext request) {
-    for (SiteConfiguration.Member member : dependencies.context().site().members()) {
-      if (!member.isWitness()
-          && dependencies.membership().reachableNodes().contains(member.name())
-          && !dependencies
-              .messaging()
-              .protocolVersions()
-              .isUnderstoodBy(member.name(), Capability.MIGRATION)) {
-        throw new IllegalArgumentException(
-            "%s runs an older release, which would not leave the services to Pacemaker%nhint: upgrade every member first"
-                .formatted(member.name()));
-      }
-    }
+    stored.versions().requireSupported(dependencies.context().site().memberNames());
     List<NodeSurvey.Question> questions =
         request.state().status().nodes().stream()
             .map(NodeState::name)

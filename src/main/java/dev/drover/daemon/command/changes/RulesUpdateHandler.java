@@ -13,13 +13,11 @@ import dev.drover.daemon.rules.NodeLossRehearsal;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
 import dev.drover.daemon.rules.RulesTrial;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.MemberRequest.CompileRules;
 import dev.drover.protocol.OperatorRequest.ApplyRules;
 import dev.drover.protocol.OperatorRequest.CheckPolicySupport;
 import dev.drover.protocol.OperatorRequest.PreviewRules;
-import dev.drover.rules.source.StoredRules;
 import dev.drover.state.LogEntry;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Instant;
@@ -95,35 +93,19 @@ public final class RulesUpdateHandler {
         problem -> request.respond(CommandResponse.invalid(problem)));
   }
 
-  /** Responds with a rejection if a member does not understand policies. */
+  /** Answers clients of earlier releases, which ask this before they send a policy. */
   public void checkPolicySupport(CheckPolicySupport command, LeaderCommandContext request) {
-    request.respond(rejectIfMemberIsOlder().orElse(CommandResponse.ok("")));
+    request.respond(rejectIfMemberIsTooOld().orElse(CommandResponse.ok("")));
   }
 
-  private Optional<CommandResponse> rejectIfMemberIsOlder() {
-    return rejectIfMemberIsOlder(Capability.POLICIES, "policies");
-  }
-
-  private Optional<CommandResponse> rejectIfMemberIsOlder(Capability capability, String feature) {
-    List<String> older =
-        protocolVersions.nodesBefore(capability, context.site().memberNames()).stream()
-            .sorted()
-            .toList();
-    return older.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            CommandResponse.rejected(
-                "`%s` runs an older release, which does not support %s, or has not reported its release yet%nhint: start or upgrade all members first"
-                    .formatted(String.join("`, `", older), feature)));
+  private Optional<CommandResponse> rejectIfMemberIsTooOld() {
+    return protocolVersions.findRefusal(members()).map(CommandResponse::rejected);
   }
 
   /** Changes the rules once every member has compiled them. */
   public void apply(ApplyRules command, LeaderCommandContext request) {
-    Optional<CommandResponse> rejection =
-        new StoredRules(command.files()).guarded() == null
-            ? rejectIfMemberIsOlder()
-            : rejectIfMemberIsOlder(Capability.FAIL_CLOSED, "`fail-closed`");
-    if (new StoredRules(command.files()).isPolicy() && rejection.isPresent()) {
+    Optional<CommandResponse> rejection = rejectIfMemberIsTooOld();
+    if (rejection.isPresent()) {
       request.respond(rejection.get());
       return;
     }

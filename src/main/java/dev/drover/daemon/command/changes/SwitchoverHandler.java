@@ -14,7 +14,6 @@ import dev.drover.daemon.switchover.SwitchoverPlanner.Accepted;
 import dev.drover.daemon.switchover.SwitchoverPlanner.Rejected;
 import dev.drover.daemon.switchover.SwitchoverPlanner.Verdict;
 import dev.drover.model.status.ClusterState;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.protocol.OperatorRequest.ShowSwitchover;
@@ -51,12 +50,9 @@ public final class SwitchoverHandler {
   }
 
   public void begin(BeginSwitchover command, LeaderCommandContext request) {
-    List<String> older =
-        stored.versions().nodesBefore(Capability.SWITCHOVER, context.site().memberNames());
-    if (!older.isEmpty()) {
-      request.reject(
-          "nothing was changed: %s runs an older release, which has no switchover, or has not reported its release yet%nhint: start or upgrade that member first, or use `drover resource move --wait` and `drover resource clear`"
-              .formatted(older.get(0)));
+    Optional<String> refusal = stored.versions().findRefusal(context.site().memberNames());
+    if (refusal.isPresent()) {
+      request.reject("nothing was changed: " + refusal.get());
       return;
     }
     SwitchoverPlanner planner = createPlanner(request);

@@ -4,10 +4,8 @@ import dev.drover.change.ConfigurationTextReader;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.InputException;
 import dev.drover.format.configuration.CheckMistake;
-import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.FormerOptionNames;
 import dev.drover.format.yaml.ProblemCollector;
-import dev.drover.format.yaml.SimplifiedDuration;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.config.CheckConfig;
@@ -17,7 +15,6 @@ import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.OtherSignerCodes;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.Secrets;
-import dev.drover.model.config.StatedWitnesses;
 import dev.drover.protocol.Capability;
 import dev.drover.state.ClusterStateSnapshot;
 import java.util.List;
@@ -25,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -63,44 +59,13 @@ public final class ClusterFileCompatibilityCheck {
    *
    * @throws IllegalArgumentException if a member may not know such an option
    */
-  public void checkAddedOptions(
-      String name, Configuration configuration, String presentName, Configuration present) {
+  public void checkAddedOptions(String name, Configuration configuration, Configuration present) {
+    protocolVersions.requireSupported(
+        configuration.nodes().stream().map(NodeConfig::name).toList());
     checkOtherSignerCodes(name, configuration, present);
-    checkHealthChecks(name, configuration, present);
+    checkHealthChecks(name, configuration);
     checkNewCheckSettings(name, configuration, present);
     checkSecretFiles(name, configuration, present);
-    if (isClusterFileWith(Configuration.NODE_TIMEOUT, name, configuration)
-        && !isClusterFileWith(Configuration.NODE_TIMEOUT, presentName, present)) {
-      String found = name + ": found the option `" + Configuration.NODE_TIMEOUT + "`";
-      rejectOlder(membersBefore(Capability.NODE_TIMEOUT), found, UPGRADE);
-    }
-    if (isClusterFileWith(StatedWitnesses.OPTION, name, configuration)
-        && !isClusterFileWith(StatedWitnesses.OPTION, presentName, present)) {
-      String hint = "remove it, because only simulations and checks of files read it";
-      rejectOlder(membersBefore(Capability.WITNESSES), name + ": found `witnesses`", hint);
-    }
-    if (hasInfiniteAttempts(name, configuration) && !hasInfiniteAttempts(presentName, present)) {
-      String found = name + ": found an infinite `fencing-max-attempts`";
-      rejectOlder(membersBefore(Capability.INFINITE_ATTEMPTS), found, "use 1000000");
-    }
-  }
-
-  /**
-   * Checks request bodies that are written as maps, unless the present file has one.
-   *
-   * @throws IllegalArgumentException if a member may not be able to read them
-   */
-  public void checkAddedBodies(String name, String text, ClusterStateSnapshot present) {
-    List<String> older = membersBefore(Capability.CHECK_DETAILS);
-    if (!older.isEmpty()
-        && NewCheckSettings.hasStructuredBody(name, text)
-        && !NewCheckSettings.hasStructuredBody(
-            present.configurationName(), present.configurationText())) {
-      rejectOlder(
-          older,
-          name + ": found a map or list as `post`",
-          "write it as JSON in quotes, or " + UPGRADE);
-    }
   }
 
   /**
@@ -136,66 +101,26 @@ public final class ClusterFileCompatibilityCheck {
    * @throws IllegalArgumentException if a member may not be able to read them
    */
   public void checkAddedKeysOfChecks(String name, String text, ClusterStateSnapshot present) {
-    for (NewCheckSettings settings : NewCheckSettings.values()) {
-      List<String> older = membersBefore(settings.capability());
-      Optional<String> key = older.isEmpty() ? Optional.empty() : settings.findKeyIn(name, text);
-      if (key.isPresent()
-          && settings
-              .findKeyIn(present.configurationName(), present.configurationText())
-              .isEmpty()) {
-        rejectOlder(older, "%s: found `%s` in a check".formatted(name, key.get()), UPGRADE);
-      }
+    List<String> older = membersBefore(Capability.BLOCK_TIME);
+    Optional<String> key =
+        older.isEmpty() ? Optional.empty() : NewCheckSettings.findKeyIn(name, text);
+    if (key.isPresent()
+        && NewCheckSettings.findKeyIn(present.configurationName(), present.configurationText())
+            .isEmpty()) {
+      rejectOlder(older, "%s: found `%s` in a check".formatted(name, key.get()), UPGRADE);
     }
   }
 
   /** An older node would report such a check as invalid, and so restart its service. */
   private void checkNewCheckSettings(
       String name, Configuration configuration, Configuration present) {
-    for (NewCheckSettings settings : NewCheckSettings.values()) {
-      Optional<String> found = settings.findIn(configuration);
-      if (found.isPresent()) {
-        boolean isInUse = settings.findIn(present).isPresent();
-        rejectOlder(
-            olderNodes(settings.capability(), configuration, isInUse),
-            name + ": found " + found.get(),
-            "start or upgrade every node first");
-      }
-    }
-  }
-
-  /**
-   * Checks the durations with a fraction or several units that the present file does not have.
-   *
-   * @throws IllegalArgumentException if a member may not be able to read them
-   */
-  public void checkAddedDurations(
-      String name, String text, String presentName, String presentText) {
-    List<String> older = membersBefore(Capability.COMPOUND_DURATION);
-    List<SimplifiedDuration> durations =
-        older.isEmpty() ? List.of() : findCompoundDurations(name, text);
-    if (durations.isEmpty()) {
-      return;
-    }
-    // Earlier releases stored some of them, such as in an option of the user's own.
-    Set<List<String>> stored =
-        findCompoundDurations(presentName, presentText).stream()
-            .map(each -> List.of(each.key(), each.written()))
-            .collect(Collectors.toSet());
-    for (SimplifiedDuration each : durations) {
-      if (!stored.contains(List.of(each.key(), each.written()))) {
-        String found = "%s:%d: found `%s`".formatted(name, each.position().line(), each.written());
-        rejectOlder(older, found, "write `%s`, or %s".formatted(each.simple(), UPGRADE));
-      }
-    }
-  }
-
-  private static List<SimplifiedDuration> findCompoundDurations(String name, String text) {
-    try {
-      return ConfigurationTextReader.isCibName(name) || text.isBlank()
-          ? List.of()
-          : ClusterFileReader.findCompoundDurations(text, name);
-    } catch (InputException invalid) {
-      throw new IllegalArgumentException(invalid.getMessage(), invalid);
+    Optional<String> found = NewCheckSettings.findIn(configuration);
+    if (found.isPresent()) {
+      boolean isInUse = NewCheckSettings.findIn(present).isPresent();
+      rejectOlder(
+          olderNodes(Capability.BLOCK_TIME, configuration, isInUse),
+          name + ": found " + found.get(),
+          "start or upgrade every node first");
     }
   }
 
@@ -211,23 +136,14 @@ public final class ClusterFileCompatibilityCheck {
     return List.copyOf(older);
   }
 
-  /**
-   * Older nodes would disregard checks and role commands, and no reader validates those of a CIB.
-   */
-  private void checkHealthChecks(String name, Configuration configuration, Configuration present) {
+  /** No reader validates the checks and role commands of a CIB. */
+  private static void checkHealthChecks(String name, Configuration configuration) {
     List<CheckMistake> mistakes =
         CheckConfig.allIn(configuration).map(CheckMistake::findAll).flatMap(List::stream).toList();
     if (!mistakes.isEmpty()) {
       CheckMistake mistake = mistakes.get(0);
       throw new IllegalArgumentException(
           "%s: found `%s`, expected %s".formatted(name, mistake.found(), mistake.expected()));
-    }
-    List<String> older =
-        olderNodes(Capability.CHECKS, configuration, CheckConfig.hasChecksOrRoles(present));
-    if (!older.isEmpty() && CheckConfig.hasChecksOrRoles(configuration)) {
-      throw new IllegalArgumentException(
-          "%s: found `checks` or `roles`, but %s runs an older release that cannot run them, or has not reported its release yet%nhint: start or upgrade every node first"
-              .formatted(name, String.join(", ", older)));
     }
   }
 
@@ -284,8 +200,8 @@ public final class ClusterFileCompatibilityCheck {
             found
                 + ", expected it before an absolute path, in a password of a check, of an alert, or of an OCF or fence agent");
       }
-      Capability capability = isOfAlert ? Capability.ALERT_SECRET_FILES : Capability.SECRET_FILES;
-      List<String> older = olderNodes(capability, configuration, false);
+      List<String> older =
+          isOfAlert ? olderNodes(Capability.ALERT_SECRET_FILES, configuration, false) : List.of();
       if (!older.isEmpty()) {
         throw new IllegalArgumentException(
             "%s, but %s runs an older release, or has not reported its release yet%nhint: start or upgrade every node first"
@@ -315,20 +231,6 @@ public final class ClusterFileCompatibilityCheck {
     } catch (InputException invalid) {
       throw new IllegalArgumentException(invalid.getMessage(), invalid);
     }
-  }
-
-  private static boolean isClusterFileWith(
-      String option, String name, Configuration configuration) {
-    return !ConfigurationTextReader.isCibName(name)
-        && configuration.options().stream().anyMatch(set -> set.values().containsKey(option));
-  }
-
-  private static boolean hasInfiniteAttempts(String name, Configuration configuration) {
-    return !ConfigurationTextReader.isCibName(name)
-        && configuration.options().stream()
-            .anyMatch(
-                set ->
-                    !set.values().getOrDefault("fencing-max-attempts", "0").matches("[-+]?\\d+"));
   }
 
   private List<String> membersBefore(Capability capability) {

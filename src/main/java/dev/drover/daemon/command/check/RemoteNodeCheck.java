@@ -1,6 +1,5 @@
 package dev.drover.daemon.command.check;
 
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.AgentId;
 import dev.drover.model.NodeKind;
@@ -11,24 +10,19 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceConfig.GuestNodeConfig;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
-import dev.drover.protocol.Capability;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** Rejects a configuration whose remote or guest nodes a running cluster cannot serve safely. */
 public final class RemoteNodeCheck {
 
   private final List<String> voters;
   private final List<String> workerNodes;
-  private final NodeProtocolVersions versions;
 
-  public RemoteNodeCheck(
-      List<String> voters, List<String> workerNodes, NodeProtocolVersions versions) {
+  public RemoteNodeCheck(List<String> voters, List<String> workerNodes) {
     this.voters = voters;
     this.workerNodes = workerNodes;
-    this.versions = versions;
   }
 
   /**
@@ -102,18 +96,6 @@ public final class RemoteNodeCheck {
           "%s, but is not a worker node of this cluster%nhint: add it with `drover cluster node add --worker %s=HOST --directory DIR`, and run `drover worker` there instead of `pacemaker-remoted`%s"
               .formatted(
                   subject, name, SpellingSuggestion.hintLine(name, Set.copyOf(workerNodes))));
-    }
-    Set<String> older = new TreeSet<>();
-    voters.stream()
-        .filter(member -> !versions.isUnderstoodBy(member, Capability.REMOTE_NODES))
-        .forEach(older::add);
-    if (versions.hasReportedOlder(name, Capability.REMOTE_NODES)) {
-      older.add(name);
-    }
-    if (!older.isEmpty()) {
-      throw new IllegalArgumentException(
-          "%s, but %s runs an older release, or has not reported its release yet%nhint: start or upgrade %2$s first"
-              .formatted(subject, String.join(", ", older)));
     }
   }
 

@@ -1,16 +1,13 @@
 package dev.drover.daemon.command.check;
 
 import dev.drover.controller.gate.LostChanges;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.status.ClusterState;
-import dev.drover.protocol.Capability;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * Rejects marks that must not be set, and changes that are unsafe while a member may still run
@@ -18,15 +15,7 @@ import java.util.function.Supplier;
  */
 public final class SafeToRunTwiceCheck {
 
-  /** The names of all members. */
-  private final Supplier<List<String>> members;
-
-  private final NodeProtocolVersions versions;
-
-  public SafeToRunTwiceCheck(Supplier<List<String>> members, NodeProtocolVersions versions) {
-    this.members = members;
-    this.versions = versions;
-  }
+  private SafeToRunTwiceCheck() {}
 
   /**
    * Checks what a change adds to the present configuration.
@@ -35,9 +24,8 @@ public final class SafeToRunTwiceCheck {
    * @param present the state of the leader
    * @return the reason for a rejection, with a hint; empty if there is none
    */
-  public Optional<String> findProblem(Configuration next, ClusterState present) {
+  public static Optional<String> findProblem(Configuration next, ClusterState present) {
     return findNewMistake(next, present.configuration())
-        .or(() -> findOlderMember(next, present.configuration()))
         .or(() -> findUnmarkedDuringSplit(next, present));
   }
 
@@ -47,21 +35,6 @@ public final class SafeToRunTwiceCheck {
             mistake ->
                 "found %s, expected %s%nhint: the mark is for addresses and proxies, not for signers or data; see docs/two-members.md"
                     .formatted(mistake.found(), mistake.expected()));
-  }
-
-  private Optional<String> findOlderMember(Configuration next, Configuration present) {
-    // In such a pair all members have known the mark, even if one is down now.
-    boolean isInUse = SafeToRunTwice.permitsTakeover(present);
-    List<String> older =
-        versions.nodesBefore(Capability.TAKEOVER, members.get()).stream()
-            .filter(member -> !isInUse || versions.hasReportedOlder(member, Capability.TAKEOVER))
-            .toList();
-    return added(SafeToRunTwice.markedServices(next), SafeToRunTwice.markedServices(present))
-        .filter(service -> !older.isEmpty())
-        .map(
-            service ->
-                "found `%s` in `%s`, but %s runs an older release, or has not reported its release yet%nhint: start or upgrade every member first"
-                    .formatted(SafeToRunTwice.OPTION, service, String.join(", ", older)));
   }
 
   private static Optional<String> findUnmarkedDuringSplit(

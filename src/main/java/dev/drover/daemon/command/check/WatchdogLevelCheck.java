@@ -2,12 +2,10 @@ package dev.drover.daemon.command.check;
 
 import dev.drover.controller.transition.WatchdogFencingTimeout;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.devices.FencingTopology;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.Configuration.FencingLevel;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
@@ -19,11 +17,9 @@ import java.util.Map;
 public final class WatchdogLevelCheck {
 
   private final NodeContext context;
-  private final NodeProtocolVersions versions;
 
-  public WatchdogLevelCheck(NodeContext context, NodeProtocolVersions versions) {
+  public WatchdogLevelCheck(NodeContext context) {
     this.context = context;
-    this.versions = versions;
   }
 
   /**
@@ -34,21 +30,19 @@ public final class WatchdogLevelCheck {
    * @throws IllegalArgumentException with the cause
    */
   public List<String> check(ConfigurationFile file, Configuration next, Configuration present) {
-    List<String> older =
-        versions.nodesBefore(Capability.WATCHDOG_LEVELS, context.site().memberNames());
     List<String> warnings = new ArrayList<>();
     for (FencingLevel level : next.fencingLevels()) {
       boolean isStored =
           present.fencingLevels().contains(level) && present.isWatchdog(FencingLevel.WATCHDOG);
       String problem =
           !isStored && level.devices().stream().anyMatch(next::isWatchdog)
-              ? findProblem(level, next, older)
+              ? findProblem(level, next)
               : "";
       if (!problem.isEmpty()) {
         String text =
             "%s: found `watchdog` in fencing level %d, but %s"
                 .formatted(file.name(), level.index(), problem);
-        if (!file.isRestored() || !older.isEmpty()) {
+        if (!file.isRestored()) {
           throw new IllegalArgumentException(text);
         }
         warnings.add("warning: " + text);
@@ -57,14 +51,11 @@ public final class WatchdogLevelCheck {
     return warnings.stream().distinct().toList();
   }
 
-  private String findProblem(FencingLevel level, Configuration next, List<String> older) {
+  private String findProblem(FencingLevel level, Configuration next) {
     List<FencingLevel> levels =
         new FencingTopology(next.fencingLevels(), Map.of()).levelsWithSameTarget(level);
     if (level.devices().size() > 1 || levels.indexOf(level) < levels.size() - 1) {
       return "it must be alone in the last level";
-    } else if (!older.isEmpty()) {
-      return String.join(", ", older)
-          + " runs an older release, or has not reported its release yet\nhint: start or upgrade every member first";
     }
     String timeout =
         SettingResolver.resolve(next.options(), ConditionContext.atTime(context.clock().instant()))

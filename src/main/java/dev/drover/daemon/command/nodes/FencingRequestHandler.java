@@ -15,7 +15,6 @@ import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.FenceNode;
@@ -44,7 +43,10 @@ public final class FencingRequestHandler {
   public void fence(FenceNode command, LeaderCommandContext request) {
     String node = command.node();
     NameCheck.checkNode(request.state().configuration(), node);
-    String obstacle = findObstacle(command, request);
+    String obstacle =
+        versions
+            .findRefusal(dependencies.context().site().memberNames())
+            .orElseGet(() -> findObstacle(command, request));
     if (!obstacle.isEmpty()) {
       request.reject(node + " is not fenced: " + obstacle);
       return;
@@ -59,11 +61,6 @@ public final class FencingRequestHandler {
 
   private String findObstacle(FenceNode command, LeaderCommandContext request) {
     String node = command.node();
-    for (String member : dependencies.context().site().memberNames()) {
-      if (versions.hasReportedOlder(member, Capability.FENCING_REQUESTS)) {
-        return member + " runs an older release\nhint: upgrade every member first";
-      }
-    }
     ClusterAssessment assessment = decide(request.state()).assessment();
     NodeAssessment target = assessment.findNode(node).orElse(null);
     if (target == null || request.state().status().findNode(node).isEmpty()) {

@@ -8,7 +8,6 @@ import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.status.NameList;
 import dev.drover.model.status.NodeFlag;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.OperatorRequest.ChangeNodes;
 import dev.drover.state.ListedNodes;
 import dev.drover.transport.peer.Address;
@@ -171,26 +170,18 @@ final class NodeChangeCheck {
               .formatted(unlisted.get()));
     }
     NodeProtocolVersions versions = dependencies.messaging().protocolVersions();
-    Member voter = command.arriving() == null ? null : command.arriving().voter();
-    boolean hasUnderscore =
-        voter != null && allAddresses(voter).anyMatch(address -> address.host().contains("_"));
-    Capability capability = hasUnderscore ? Capability.UNDERSCORES_IN_HOSTS : Capability.NODE_LIST;
     List<String> older =
         list.names().stream()
+            .filter(versions::isUnsupported)
             .filter(
                 node ->
                     updater.isConnected(node)
-                        ? !versions.isUnderstoodBy(node, capability)
-                        : versions.hasReportedOlder(node, capability)
-                            && !node.equals(command.leaving())
-                            && !command.isForced())
+                        || (!node.equals(command.leaving()) && !command.isForced()))
             .toList();
     if (!older.isEmpty()) {
       return Optional.of(
-          "%s runs an older release that cannot %s, or has not reported its release yet%nhint: upgrade all nodes first"
-              .formatted(
-                  String.join(", ", older),
-                  hasUnderscore ? "read a host name with `_`" : "change nodes"));
+          "%s runs an older release that is no longer supported%nhint: upgrade all nodes first"
+              .formatted(String.join(", ", older)));
     }
     List<String> offline =
         list.names().stream()

@@ -24,7 +24,6 @@ import dev.drover.daemon.command.changes.SwitchoverHandler;
 import dev.drover.daemon.command.changes.TicketCommandHandler;
 import dev.drover.daemon.command.changes.VerificationHandler;
 import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
-import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
 import dev.drover.daemon.command.check.WatchdogLevelCheck;
 import dev.drover.daemon.command.nodes.FencingConfirmationHandler;
 import dev.drover.daemon.command.nodes.FencingRequestHandler;
@@ -149,8 +148,7 @@ final class CommandHandlers {
             context,
             stored,
             new ClusterFileCompatibilityCheck(() -> context.site().memberNames(), versions),
-            new WatchdogLevelCheck(context, versions),
-            new SafeToRunTwiceCheck(() -> context.site().memberNames(), versions),
+            new WatchdogLevelCheck(context),
             leadership,
             privateParameters,
             verification,

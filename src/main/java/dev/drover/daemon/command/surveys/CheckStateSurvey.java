@@ -4,13 +4,11 @@ import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.surveys.NodeSurvey.Question;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.CheckQuestionHandler;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.ResourceCheck;
 import dev.drover.model.status.CheckState;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.MemberRequest.ListCheckStates;
 import java.time.Duration;
@@ -33,19 +31,10 @@ public final class CheckStateSurvey {
 
   private final NodeContext context;
   private final NodeSurvey survey;
-  private final NodeProtocolVersions versions;
-
-  public CheckStateSurvey(NodeContext context, NodeSurvey survey, NodeProtocolVersions versions) {
-    this.context = context;
-    this.survey = survey;
-    this.versions = versions;
-  }
 
   public CheckStateSurvey(CommandDependencies dependencies) {
-    this(
-        dependencies.context(),
-        new NodeSurvey(dependencies),
-        dependencies.messaging().protocolVersions());
+    this.context = dependencies.context();
+    this.survey = new NodeSurvey(dependencies);
   }
 
   /** Returns the states on all nodes that run a resource with checks. */
@@ -54,7 +43,6 @@ public final class CheckStateSurvey {
     List<Question> questions =
         survey.answeringNodes().stream()
             .filter(byNode::containsKey)
-            .filter(node -> versions.isUnderstoodBy(node, Capability.CHECK_DETAILS))
             .limit(MAX_NODES)
             .map(node -> new Question(node, new ListCheckStates()))
             .toList();

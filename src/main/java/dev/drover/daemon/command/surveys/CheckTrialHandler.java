@@ -17,7 +17,6 @@ import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.MemberRequest.TryCheck;
@@ -209,8 +208,6 @@ public final class CheckTrialHandler {
       return role == null ? "the resource does not run" : "no instance has the role " + role;
     } else if (!answering.contains(node)) {
       return "the node is unreachable";
-    } else if (!stored.versions().isUnderstoodBy(node, Capability.CHECK_DETAILS)) {
-      return "the node runs an older release";
     }
     return questionCount < MAX_TRIALS ? null : "one command runs at most " + MAX_TRIALS + " checks";
   }

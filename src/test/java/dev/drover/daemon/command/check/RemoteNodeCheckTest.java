@@ -3,14 +3,10 @@ package dev.drover.daemon.command.check;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
-import dev.drover.protocol.ClusterMessage.NodeReportMessage;
-import dev.drover.protocol.NodeReport;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,26 +18,13 @@ class RemoteNodeCheckTest {
       "{primitive: vm, agent: 'ocf:heartbeat:VirtualDomain', options: {remote-node: far}}";
   private static final String WEB = "{primitive: web, agent: 'ocf:heartbeat:Dummy'}";
 
-  private final NodeProtocolVersions versions =
-      new NodeProtocolVersions("a", () -> false, warning -> {});
-
-  @BeforeEach
-  void upgradeOtherMember() {
-    report("b", 2);
-  }
-
-  private void report(String node, int version) {
-    versions.recordVersion(
-        node, new NodeReportMessage(new NodeReport(node, "start", List.of(), List.of()), version));
-  }
-
   private static ClusterState stateWith(String resource) throws InputException {
     return ClusterFileReader.read(
         "cluster: c\nnodes: [a, b]\nresources:\n  - " + resource + "\n", "c.yaml");
   }
 
   private void check(String present, String resource, boolean isForced) throws InputException {
-    new RemoteNodeCheck(List.of("a", "b"), List.of("far"), versions)
+    new RemoteNodeCheck(List.of("a", "b"), List.of("far"))
         .check(stateWith(resource).configuration(), stateWith(present), isForced);
   }
 
@@ -72,15 +55,5 @@ class RemoteNodeCheckTest {
   void guestNeedNotRunAndRemoteNodeCanBeForced() {
     assertThatCode(() -> check(WEB, GUEST, false)).doesNotThrowAnyException();
     assertThatCode(() -> check(WEB, REMOTE, true)).doesNotThrowAnyException();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"b", "far"})
-  void olderReleaseBlocksOnlyNewNodes(String node) {
-    report(node, 1);
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> check(WEB, GUEST, true))
-        .withMessageContaining(node + " runs an older release");
-    assertThatCode(() -> check(GUEST, GUEST, false)).doesNotThrowAnyException();
   }
 }

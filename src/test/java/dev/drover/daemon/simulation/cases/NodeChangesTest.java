@@ -11,11 +11,9 @@ import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.raft.replica.RaftReplica;
-import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
-import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -157,32 +155,6 @@ class NodeChangesTest {
       assertThat(cluster.send("nodes-change", addition).text())
           .contains(older + " runs an older release");
       assertThat(change(cluster, "remove", older).names()).doesNotContain(older);
-    }
-  }
-
-  @Test
-  void memberOfTheFormerReleaseBlocksAHostNameWithAnUnderscore() {
-    try (ScriptedCluster cluster = ScriptedCluster.started(3, Setup.Feature.SPARE_MACHINES)) {
-      String older = cluster.awaitFollower();
-      ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
-      RaftReplica log = leader.replica();
-      ClusterMessage status =
-          new ClusterMessage.LogStatus(
-              older, log.epoch(), log.logIdentity().id().toString(), false, false, false, 2, true);
-      leader
-          .loop()
-          .execute(() -> leader.messageReceived(cluster.machine(older).identity, null, status));
-      SiteConfiguration.Member added =
-          new SiteConfiguration.Member(
-              "v1", List.of(new Address("v1_hb", 7800)), new Address("v1_hb", 7801), false);
-      Map<String, String> addition =
-          new OperatorRequest.ChangeNodes(null, new NodeList.NewNode("v1", added, 1), false, true)
-              .encode()
-              .arguments()
-              .values();
-
-      assertThat(cluster.send("nodes-change", addition).text())
-          .contains(older, "an older release that cannot read a host name with `_`");
     }
   }
 

@@ -8,7 +8,6 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision.ExecutableDecision;
-import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.rules.upgrade.FirstReleaseCopy;
@@ -63,7 +62,7 @@ class PolicyDeploymentTest {
   }
 
   @Test
-  void policyIsRejectedUntilAllMembersUnderstandIt() {
+  void memberThatIsDownDoesNotCountAsOlder() {
     Map<String, String> request =
         new HashMap<>(StoredRules.ofFiles(Map.of("policy.yaml", "")).entries());
     request.put("skip-missing", "");
@@ -74,15 +73,8 @@ class PolicyDeploymentTest {
       cluster.restart("n2");
       cluster.awaitLeader();
       cluster.runFor(Duration.ofSeconds(5));
-      CommandResponse response = cluster.send("policy-apply", request);
-      assertThat(response.exitCode()).isNotEqualTo(CommandResponse.OK);
-      assertThat(response.text()).startsWith("`n3` runs an older release");
-      assertThat(cluster.send("policy-support", Map.of()).text()).isEqualTo(response.text());
 
-      cluster.boot("n3");
-      cluster.await(
-          "n3 has reported",
-          () -> cluster.send("policy-support", Map.of()).exitCode() == CommandResponse.OK);
+      cluster.succeed("policy-support", Map.of());
       cluster.succeed("policy-apply", request);
     }
   }

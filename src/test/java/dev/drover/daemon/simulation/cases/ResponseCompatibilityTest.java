@@ -4,15 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.client.LegacyResponseAdapter;
 import dev.drover.daemon.simulation.ScriptedCluster;
-import dev.drover.format.report.ClusterStatusReport.Part;
 import dev.drover.levels.TestLevel;
-import dev.drover.model.Score;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
-import dev.drover.protocol.LocationRequest;
 import dev.drover.protocol.OperatorRequest;
-import dev.drover.protocol.OperatorRequest.ChangeLocation;
 import dev.drover.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
@@ -33,10 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Pins the texts that clients of release 0.2.0 parse, so they must not be reworded. Also shows that
- * the data of a response agree with what is recovered from its text.
- */
+/** Pins the texts that clients of release 0.2.0 parse, so they must not be reworded. */
 @Tag(TestLevel.SWEEPS)
 class ResponseCompatibilityTest {
   private final ScriptedCluster cluster = ScriptedCluster.started(2);
@@ -50,17 +42,6 @@ class ResponseCompatibilityTest {
   private CommandResponse send(OperatorRequest request) {
     return cluster.sendTo(
         cluster.awaitFollower(), request.encode().verb(), request.encode().arguments().values());
-  }
-
-  /** Sends a request as if the leader knew neither data nor parts of the status. */
-  private CommandResponse sendToOlderLeader(OperatorRequest request) throws IOException {
-    return LegacyResponseAdapter.exchange(
-        request,
-        sent -> {
-          CommandResponse response =
-              send(sent instanceof ShowStatus ? ShowStatus.full(false) : sent);
-          return CommandResponse.of(response.exitCode(), response.text());
-        });
   }
 
   private PreviewConfiguration preview(ConfigurationOverride... changes) {
@@ -87,18 +68,8 @@ class ResponseCompatibilityTest {
     assertMatches("(?s)Transition Summary:\n(.*\n)?  \\* Stop +web +\\( +n1 \\).*", send(disable));
     assertEquals(new ChangePreview(false, List.of(), List.of()), withoutForecast(send(preview())));
     assertThat(send(disable).result().preview().disturbed()).contains("web");
-    for (OperatorRequest request :
-        List.of(
-            preview(),
-            standby,
-            disable,
-            new ChangeLocation(
-                new LocationRequest("web", "n2", Score.INFINITY, null, null), true))) {
-      assertEquals(withoutForecast(send(request)), sendToOlderLeader(request).result().preview());
-    }
   }
 
-  /** The text of an older leader cannot tell the outages. */
   private static ChangePreview withoutForecast(CommandResponse response) {
     ChangePreview preview = response.result().preview();
     return new ChangePreview(preview.hasActions(), preview.disturbed(), preview.warnings());
@@ -135,12 +106,6 @@ class ResponseCompatibilityTest {
             comment.length(),
             overrides.stream().map(ConfigurationOverride::withoutSecret).toList()),
         shown.result().configuration());
-    ConfigurationState recovered =
-        sendToOlderLeader(new ShowConfiguration()).result().configuration();
-    assertEquals(change.index(), recovered.index());
-    assertEquals(comment.length(), recovered.commentLength());
-    assertTrue(recovered.overrides().contains(overrides.get(0).removal()), recovered::toString);
-
     CommandResponse unknown = cluster.send("later", Map.of());
     assertEquals("unknown command `later`", unknown.text());
     assertTrue(unknown.result().isUnknownCommand());
@@ -167,13 +132,5 @@ class ResponseCompatibilityTest {
     assertMatches(
         "(?s).*\nCluster Summary:\n  .*\nFull List of Resources:\n  .*\nFencing History:\n  .*\nDaemon Status:\n  .*",
         send(ShowStatus.full(false)));
-    for (Part part : Part.values()) {
-      ShowStatus request = new ShowStatus(false, true, false, part);
-      assertEquals(withoutTime(sendToOlderLeader(request)), withoutTime(send(request)));
-    }
-  }
-
-  private static String withoutTime(CommandResponse response) {
-    return response.text().replaceAll("Last updated: .*", "");
   }
 }

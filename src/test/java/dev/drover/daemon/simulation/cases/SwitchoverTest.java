@@ -698,7 +698,7 @@ class SwitchoverTest {
   }
 
   @Test
-  void memberOfTheFormerReleaseBlocksASwitchover() {
+  void memberOfAnUnsupportedReleaseBlocksASwitchover() {
     try (ScriptedCluster cluster = startWeb("100")) {
       String older = cluster.awaitFollower();
       ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();

@@ -399,7 +399,7 @@ class TakeoverWithoutFencingTest {
       ClusterMessage report =
           new ClusterMessage.NodeReportMessage(
               older.member().orElseThrow().nodeWorker().createReport(),
-              Capability.TAKEOVER.version() - 1);
+              Capability.SUPPORTED_RELEASE.version() - 1);
       ClusterMember member = leader.member().orElseThrow();
       member.loop().execute(() -> member.messageReceived(older.identity, null, report));
       cluster.runFor(Duration.ofSeconds(2));
