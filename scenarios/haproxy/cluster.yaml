@@ -26,11 +26,14 @@ resources:
       operations: {monitor: 10s, stop: {timeout: 100s}}
       checks:
         up: {http: http://127.0.0.1:8404/up, interval: 1s, timeout: 1s, failures: 2, startup: 10s}
+        # `drover status` reports a configuration with which the proxy would not restart.
+        configuration: {command: haproxy -c -q -f /etc/haproxy/haproxy.cfg, affects: status}
   - primitive: address
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 192.0.2.10, cidr_netmask: 24}
     operations: {monitor: 10s}
-    options: {x-drover-safe-to-run-twice: true}
+    options:
+      x-drover-safe-to-run-twice: true
 
 constraints:
   - {colocate: address, with: proxies, score: INFINITY}

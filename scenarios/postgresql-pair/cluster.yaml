@@ -51,7 +51,10 @@ resources:
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 10.90.0.100, cidr_netmask: 24}
     operations: {monitor: 10s}
-    options: {failure-timeout: 1h}
+    options:
+      failure-timeout: 1h
+      # If other nodes get an answer here before a switchover, but not afterwards, the service returns.
+      x-drover-answers-at: 10.90.0.100:5432
 
   # The monitors show a dead fencing device before it is needed. A device that has failed is tried again after two minutes.
   - primitive: fence-node1

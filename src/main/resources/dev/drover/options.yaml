@@ -444,6 +444,11 @@ resource:
     meaning: >-
       For a signer with `x-drover-validator-address`: the absolute path of its follower's key file. The follower does not
       start while that file is missing or empty, or contains the address.
+  x-drover-answers-at:
+    type: text
+    meaning: >-
+      Where clients reach the service: `HOST:PORT`, or a URL. Other nodes ask there before and after a switchover. If the
+      service has answered before, and no longer does, it returns.
   x-drover-examine:
     type: choice
     values: [auto, never, idle, always]

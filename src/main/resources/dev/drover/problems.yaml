@@ -261,6 +261,11 @@ Nodes and fencing:
     text: |-
       A check or agent reports something that needs attention, but does not
       prevent a failover.
+  daemon-not-enabled:
+    text: |-
+      A node runs Drover, but systemd would not start it at the next boot. The
+      node would stay out of the cluster after a reboot or a fencing. Run
+      `systemctl enable drover` there.
   daemon-restarting:
     text: |-
       A daemon has had three unplanned restarts in five minutes. If it keeps

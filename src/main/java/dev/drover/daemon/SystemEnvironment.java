@@ -217,7 +217,7 @@ public class SystemEnvironment implements DaemonEnvironment {
 
   @Override
   public NodeCondition condition() {
-    return NodeCondition.measure(credentials, site.dataFolder());
+    return NodeCondition.measure(credentials, site.dataFolder(), executor.findDisabledUnit());
   }
 
   @Override

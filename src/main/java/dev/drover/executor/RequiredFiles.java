@@ -3,13 +3,10 @@ package dev.drover.executor;
 import dev.drover.model.plan.ExaminationResult.Defect;
 import dev.drover.model.plan.ExaminationResult.MissingFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -17,8 +14,6 @@ import java.util.stream.Stream;
 public final class RequiredFiles {
   private static final int MAX_LINKS = 20;
   private static final int MAX_NAMED_PATHS = 20;
-  private static final int MAX_FIRST_LINE = 256;
-  private static final Pattern INTERPRETER = Pattern.compile("#! *(/[!-~]+)\\s");
   private static final Pattern ABSOLUTE_PATH =
       Pattern.compile("(?<![\\w/.])(/[\\w.@+-]{1,255}){1,30}");
 
@@ -48,22 +43,32 @@ public final class RequiredFiles {
     if (Files.exists(file) && !(Files.isRegularFile(file) && Files.isExecutable(file))) {
       return Optional.of(Defect.of("%s `%s` is not executable".formatted(purpose, file)));
     }
-    return examine(purpose, file)
-        .or(
-            () ->
-                findInterpreter(file)
-                    .flatMap(interpreter -> examine("the interpreter", interpreter)));
+    return examine(purpose, file).or(() -> examineContent(purpose, file));
   }
 
-  private static Optional<Path> findInterpreter(Path program) {
-    try (InputStream content = Files.newInputStream(program)) {
-      Matcher line =
-          INTERPRETER.matcher(
-              new String(content.readNBytes(MAX_FIRST_LINE), StandardCharsets.ISO_8859_1));
-      return line.lookingAt() ? Optional.of(Path.of(line.group(1))) : Optional.empty();
-    } catch (IOException unreadable) {
-      return Optional.empty();
+  private static Optional<Defect> examineContent(String purpose, Path file) {
+    ProgramFormat format = ProgramFormat.of(file);
+    if (format instanceof ProgramFormat.Broken broken) {
+      return Optional.of(Defect.of("%s `%s` %s".formatted(purpose, file, broken.reason())));
     }
+    if (format instanceof ProgramFormat.Linked linked) {
+      return examine("the loader", linked.loader());
+    }
+    if (format instanceof ProgramFormat.Script script
+        && script.firstLine().get(0).startsWith("/")) {
+      Path interpreter = Path.of(script.firstLine().get(0));
+      return ProgramFormat.of(interpreter) instanceof ProgramFormat.Script
+          ? Optional.empty()
+          : examineProgram("the interpreter", interpreter);
+    }
+    return Optional.empty();
+  }
+
+  /** Examines an agent. Unlike systemd, Drover lets the shell run a text without {@code #!}. */
+  public static Optional<Defect> examineAgent(Path file) {
+    return Files.isExecutable(file) && ProgramFormat.of(file).equals(ProgramFormat.PLAIN_TEXT)
+        ? Optional.empty()
+        : examineProgram("the agent", file);
   }
 
   /**

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param isUnknownCommand whether the leader does not know the verb
  * @param nodes the nodes of the cluster, which clients follow; null if site files list them
  * @param release the version of the daemon that reports its condition
+ * @param disabledUnit the unit of that daemon, if systemd would not start it at boot
  */
 public record ResponseData(
     @Nullable ConfigurationState configuration,
@@ -35,18 +36,29 @@ public record ResponseData(
     @Nullable CommittedChange change,
     @StoredName("unknownCommand") boolean isUnknownCommand,
     @Nullable NodeList nodes,
-    @Nullable String release) {
+    @Nullable String release,
+    @Nullable String disabledUnit) {
+
+  /** Creates the data of a response that describes no daemon. */
+  public ResponseData(
+      @Nullable ConfigurationState configuration,
+      @Nullable ChangePreview preview,
+      @Nullable CommittedChange change,
+      boolean isUnknownCommand,
+      @Nullable NodeList nodes) {
+    this(configuration, preview, change, isUnknownCommand, nodes, null, null);
+  }
 
   /** Returns the data with a list of nodes. */
   public ResponseData withNodes(NodeList list) {
-    return new ResponseData(configuration, preview, change, isUnknownCommand, list, release);
+    return new ResponseData(
+        configuration, preview, change, isUnknownCommand, list, release, disabledUnit);
   }
 
   /** Says only that the leader has understood all arguments of this release. */
-  public static final ResponseData EMPTY = new ResponseData(null, null, null, false, null, null);
+  public static final ResponseData EMPTY = new ResponseData(null, null, null, false, null);
 
-  public static final ResponseData UNKNOWN_COMMAND =
-      new ResponseData(null, null, null, true, null, null);
+  public static final ResponseData UNKNOWN_COMMAND = new ResponseData(null, null, null, true, null);
 
   /**
    * Describes a shown configuration.
@@ -59,8 +71,7 @@ public record ResponseData(
       long index, int commentLength, List<ConfigurationOverride> overrides) {
     /** Creates a successful response with this data. */
     public CommandResponse toResponse(String text) {
-      return CommandResponse.ok(text)
-          .withData(new ResponseData(this, null, null, false, null, null));
+      return CommandResponse.ok(text).withData(new ResponseData(this, null, null, false, null));
     }
   }
 
@@ -130,8 +141,7 @@ public record ResponseData(
 
     /** Creates a successful response with this data. */
     public CommandResponse toResponse(String text) {
-      return CommandResponse.ok(text)
-          .withData(new ResponseData(null, this, null, false, null, null));
+      return CommandResponse.ok(text).withData(new ResponseData(null, this, null, false, null));
     }
   }
 
@@ -146,7 +156,7 @@ public record ResponseData(
     public CommandResponse toResponse() {
       return CommandResponse.ok(
               explanation.isEmpty() ? Long.toString(index) : index + "\n" + explanation)
-          .withData(new ResponseData(null, null, this, false, null, null));
+          .withData(new ResponseData(null, null, this, false, null));
     }
   }
 }

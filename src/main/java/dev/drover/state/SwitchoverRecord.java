@@ -1,5 +1,6 @@
 package dev.drover.state;
 
+import dev.drover.model.config.ClientEndpoint;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param watchMs how long the service must stay up; null to derive that from its monitors
  * @param arrived whether the service is only watched, so that its move has no effect any more
  * @param failure why the service returns; null unless it does
+ * @param answering the addresses at which other nodes had an answer just before the move; null if
+ *     there were none. Members of release 0.6.0 and earlier ignore them.
  */
 public record SwitchoverRecord(
     String source,
@@ -30,7 +33,30 @@ public record SwitchoverRecord(
     SortedMap<String, String> checkTimes,
     @Nullable Long watchMs,
     boolean arrived,
-    @Nullable String failure) {
+    @Nullable String failure,
+    @Nullable List<String> answering) {
+
+  /** Returns the record with the addresses that answer other nodes before the move. */
+  public SwitchoverRecord withAnswering(List<String> addresses) {
+    return new SwitchoverRecord(
+        source,
+        target,
+        begunAt,
+        endsAt,
+        parts,
+        expectedParts,
+        databases,
+        checkTimes,
+        watchMs,
+        arrived,
+        failure,
+        addresses.isEmpty() ? null : addresses);
+  }
+
+  /** Whether other nodes had an answer at an endpoint just before the move. */
+  public boolean hasAnswered(ClientEndpoint endpoint) {
+    return answering != null && answering.contains(endpoint.address());
+  }
 
   /** Returns the record of the watch. */
   public SwitchoverRecord afterArrival() {
@@ -45,7 +71,8 @@ public record SwitchoverRecord(
         checkTimes,
         watchMs,
         true,
-        null);
+        null,
+        answering);
   }
 
   /** Returns the record of a return that begins at a time. */
@@ -61,7 +88,8 @@ public record SwitchoverRecord(
         checkTimes,
         watchMs,
         false,
-        cause);
+        cause,
+        answering);
   }
 
   /** Leaves out the words of an agent, which may quote a secret. */

@@ -9,6 +9,7 @@ import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.levels.TestLevel;
+import dev.drover.model.config.ClientEndpoint;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
@@ -65,6 +66,10 @@ class OptionOutcomesTest {
       Map.of(
           "x-drover-validator-address", "onlyAFollowerWithTheKeyIsDetected",
           "x-drover-follower-key-file", "followerStartsOnlyWithAKeyFileOfItsOwn");
+
+  /** Only daemons carry switchovers out, so the option that they read has this test. */
+  private static final String ENDPOINT_TEST =
+      "dev.drover.daemon.simulation.cases.SwitchoverEndpointTest";
 
   /** No expectation of a scenario tells a reboot from a power-off, so this has its own test. */
   private static final String FENCING_ACTION = "fencing-action";
@@ -135,11 +140,12 @@ class OptionOutcomesTest {
   void eachOptionHasATest() throws IOException, InputException, ClassNotFoundException {
     Set<String> tested = new HashSet<>(TESTS_OF_AGENT.keySet());
     tested.addAll(TESTS_OF_KEYS.keySet());
+    tested.add(ClientEndpoint.OPTION);
     allTrials().forEach(trial -> tested.add(trial.option()));
     for (String cluster : CLUSTERS) {
-      assertThat(trialsOf(cluster))
+      Stream<String> tried = trialsOf(cluster).stream().map(Trial::option);
+      assertThat(Stream.concat(tried, Stream.of(ClientEndpoint.OPTION)))
           .as(cluster)
-          .extracting(Trial::option)
           .containsAll(optionsOf(cluster));
     }
     for (String variant : VARIANTS) {
@@ -153,6 +159,8 @@ class OptionOutcomesTest {
                 .toList());
     assertThat(Class.forName(AGENT_TEST))
         .hasDeclaredMethods(TESTS_OF_AGENT.values().toArray(String[]::new));
+    assertThat(Class.forName(ENDPOINT_TEST))
+        .hasDeclaredMethods("serviceReturnsFromBehindAFirewall");
     assertThat(Class.forName(KEY_TEST))
         .hasDeclaredMethods(TESTS_OF_KEYS.values().toArray(String[]::new));
   }

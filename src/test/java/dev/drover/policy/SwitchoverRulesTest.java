@@ -3,6 +3,7 @@ package dev.drover.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.model.fact.ObservedReturn;
+import dev.drover.model.fact.ObservedSilence;
 import dev.drover.model.fact.ObservedSwitchedDatabase;
 import dev.drover.model.fact.ObservedSwitchedPart;
 import dev.drover.model.fact.ObservedSwitchover;
@@ -41,6 +42,15 @@ class SwitchoverRulesTest {
         yields("displaced overdue unchecked"),
         yields("watched unchecked"),
         yields("watched overdue unchecked", Kind.FAILURE),
+        yields("watched silent answeredBefore answersLocally", Kind.FAILURE),
+        yields("watched silent answeredBefore answersLocally justNow"),
+        yields("watched silent answersLocally aMinute"),
+        yields("silent answeredBefore answersLocally"),
+        yields("watched silent answeredBefore"),
+        yields("watched silent answeredBefore aMinute", Kind.FAILURE),
+        yields("watched silent answeredBefore overdue", Kind.FAILURE),
+        yields("watched silent answeredBefore aMinute unchecked"),
+        yields("watched silent aMinute overdue"),
         yields("otherSigner", Kind.VETO),
         yields("stopUnconfirmed", Kind.VETO),
         yields("intervention", Kind.VETO),
@@ -128,7 +138,24 @@ class SwitchoverRulesTest {
               new ObservedReturn(
                   given.text("haltedChain"), given.text("olderMember"), given.text("thirdNode"))));
     }
+    if (given.has("silent")) {
+      session.insertAll(
+          List.of(
+              new ObservedSilence(
+                  "db",
+                  "192.0.2.10:5432",
+                  given.has("answeredBefore"),
+                  given.has("answersLocally"),
+                  secondsOfSilence(given))));
+    }
     session.fireStage(StageNames.DIAGNOSE);
     return session;
+  }
+
+  private static long secondsOfSilence(Case given) {
+    if (given.has("justNow")) {
+      return 4;
+    }
+    return given.has("aMinute") ? 60 : 5;
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.cli.starter;
 
+import dev.drover.model.config.ClientEndpoint;
 import dev.drover.transport.peer.Address;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,6 +32,16 @@ record FloatingAddress(String ip, int prefixLength) {
 
   private static int maxLength(String address) {
     return address.contains(":") ? 128 : 32;
+  }
+
+  /** Returns the address and a port, as a check names them. */
+  String withPort(int port) {
+    return ClientEndpoint.hostAndPort(ip, port);
+  }
+
+  /** Returns the URL of a page at this address. */
+  String withPage(int port, String path) {
+    return "http://" + withPort(port) + path;
   }
 
   void addTo(TemplateValues values) {

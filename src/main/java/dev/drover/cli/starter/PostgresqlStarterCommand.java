@@ -18,6 +18,7 @@ import picocli.CommandLine.Option;
             + StarterCommand.EXAMPLE_PAIR)
 final class PostgresqlStarterCommand extends StarterCommand {
   private static final int OLDEST_VERSION = 15;
+  private static final int PORT = 5432;
 
   @Option(
       names = "--major-version",
@@ -30,7 +31,8 @@ final class PostgresqlStarterCommand extends StarterCommand {
       names = FloatingAddress.OPTION,
       paramLabel = FloatingAddress.LABEL,
       required = true,
-      description = "An unused address for clients and standbys, which follows the primary.")
+      description =
+          "An unused address for clients and standbys, which follows the primary. The standbys need it even if clients use a load balancer.")
   private String address = "";
 
   @Mixin private AddressOptions addressOptions = new AddressOptions();
@@ -46,6 +48,7 @@ final class PostgresqlStarterCommand extends StarterCommand {
         new TemplateValues()
             .put("bindir", "/usr/lib/postgresql/" + version + "/bin")
             .put("pgdata", "/etc/postgresql/" + version + "/main")
+            .put("endpoint", primary.withPort(PORT))
             .put("datadir", "/var/lib/postgresql/" + version + "/main")
             .put(
                 "rejoin-source",

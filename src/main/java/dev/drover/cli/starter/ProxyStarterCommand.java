@@ -52,6 +52,11 @@ final class ProxyStarterCommand extends StarterCommand {
             .put("agent", unit.agent())
             .put("check-url", OptionValues.url("--check-url", checkUrl));
     List<String> preparations = new ArrayList<>(addressOptions.addTo(values, address));
+    KnownProgram.addChecks(values, unit);
+    // The page of a check often has a port of its own, which says nothing about the clients.
+    KnownProgram.usualPortOf(unit)
+        .ifPresent(
+            port -> values.put("endpoint", FloatingAddress.parse(address).withPage(port, "/")));
     preparations.add(
         "Let the proxy listen on all addresses, because it also runs on a node without the address.");
     preparations.add(ServiceUnit.describeDisabling(List.of(unit)));

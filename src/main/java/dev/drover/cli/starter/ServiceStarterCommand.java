@@ -1,9 +1,11 @@
 package dev.drover.cli.starter;
 
 import dev.drover.cli.common.UsageException;
+import dev.drover.format.configuration.CheckEndpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,6 +69,10 @@ final class ServiceStarterCommand extends StarterCommand {
             .put("agent", unit.agent())
             .put("check-url", OptionValues.url("--check-url", checkUrl));
     List<String> preparations = new ArrayList<>(addressOptions.addTo(values, address));
+    KnownProgram.addChecks(values, unit);
+    if (address != null) {
+      values.put("endpoint", findEndpoint(unit, FloatingAddress.parse(address)).orElse(null));
+    }
     if (address == null) {
       preparations.add(
           "The service has no address. Let a load balancer ask each node for /resources/%s/active: see %s"
@@ -85,5 +91,19 @@ final class ServiceStarterCommand extends StarterCommand {
           "found an incomplete disk, expected both `--disk` and `--mount-point`");
     }
     return new Starter("service", "service", "service", values, preparations);
+  }
+
+  private Optional<String> findEndpoint(ServiceUnit unit, FloatingAddress clients) {
+    return Optional.ofNullable(checkUrl)
+        .flatMap(CheckEndpoint::parseUrl)
+        .map(url -> atAddress(url, clients))
+        .or(() -> KnownProgram.usualPortOf(unit).map(port -> clients.withPage(port, "/")));
+  }
+
+  /** A certificate does not name the address, and a query may contain a secret. */
+  private static String atAddress(CheckEndpoint url, FloatingAddress clients) {
+    return url.protocol() == CheckEndpoint.Protocol.HTTP && !url.target().contains("?")
+        ? clients.withPage(url.port(), url.target())
+        : clients.withPort(url.port());
   }
 }

@@ -30,7 +30,6 @@ final class LocalCommandTraining {
           new ChangePreview(false, List.of(), List.of()),
           new CommittedChange(1, ""),
           false,
-          null,
           null);
 
   private LocalCommandTraining() {}

@@ -53,6 +53,7 @@ public record ClusterObservation(
     List<OperationAssignment> overdueOperations,
     List<OperationAssignment> slowOperations,
     List<OtherNode> otherNodes,
+    NodeHosts hosts,
     Map<String, NodeCondition> conditions,
     Map<String, Set<String>> autostartedServices,
     @Nullable String rulesProblem,

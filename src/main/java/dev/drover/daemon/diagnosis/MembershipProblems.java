@@ -60,6 +60,7 @@ final class MembershipProblems extends ProblemSearch {
     SortedMap<String, NodeCondition> conditions = new TreeMap<>(observation.conditions());
     addCertificateProblems(conditions);
     conditions.forEach(this::addDiskProblem);
+    conditions.forEach(this::addBootProblem);
     return problems;
   }
 
@@ -246,6 +247,18 @@ final class MembershipProblems extends ProblemSearch {
           condition.freeBytes() < HARDLY_ANY_SPACE
               ? ClusterProblem.error(ProblemId.DISK_SPACE_LOW, node, text, remedy)
               : ClusterProblem.warning(ProblemId.DISK_SPACE_LOW, node, text, remedy));
+    }
+  }
+
+  private void addBootProblem(String node, NodeCondition condition) {
+    String unit = condition.disabledUnit();
+    if (unit != null) {
+      warning(
+          ProblemId.DAEMON_NOT_ENABLED,
+          node,
+          "%s does not start Drover at boot: it would not return to the cluster after a reboot or a fencing"
+              .formatted(node),
+          RemedyKind.ENABLE_DAEMON.of(node, unit));
     }
   }
 }

@@ -58,7 +58,7 @@ final class NodeObservations {
           new ObservedAutostart(
               start.resource(),
               start.nodeName(),
-              ShellCommand.onNode(start.nodeName(), start.command())));
+              ShellCommand.onNode(observation.hosts().of(start.nodeName()), start.command())));
     }
     return facts;
   }

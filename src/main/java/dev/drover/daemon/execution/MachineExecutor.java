@@ -2,6 +2,7 @@ package dev.drover.daemon.execution;
 
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
+import dev.drover.daemon.core.SystemdRestartCheck;
 import dev.drover.devices.FenceAgentAction;
 import dev.drover.executor.Examiner;
 import dev.drover.executor.ResourceAgent;
@@ -14,6 +15,7 @@ import dev.drover.executor.local.LocalExaminer;
 import dev.drover.executor.local.RunningAgentFiles;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
+import dev.drover.executor.systemd.BootEnablement;
 import dev.drover.executor.systemd.SystemdAgent;
 import dev.drover.executor.systemd.UnitGuards;
 import dev.drover.executor.tools.AgentTools;
@@ -30,6 +32,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Runs resource agents and fencing devices on this machine, and can reboot it. */
 public final class MachineExecutor implements AutoCloseable {
@@ -56,11 +59,18 @@ public final class MachineExecutor implements AutoCloseable {
   private final LocalProgramRunner rebootSupervisor =
       new LocalProgramRunner(ProcessLimits.defaults(1));
   private final LocalProgramRunner autostartQueries = new LocalProgramRunner(AUTOSTART_LIMITS);
+
+  /** Null unless systemd has started this daemon. */
+  private final @Nullable BootEnablement ownUnit;
+
   private final LocalProgramRunner guardCommands = new LocalProgramRunner(AUTOSTART_LIMITS);
   private final ExecutorService guardThread;
 
   /** Creates an executor with the directories and limits of a site file. */
   public MachineExecutor(SiteConfiguration site, Machine machine, DaemonLogger daemonLogger) {
+    String unit = System.getenv(SystemdRestartCheck.UNIT_VARIABLE);
+    ownUnit =
+        unit == null ? null : new BootEnablement(unit, autostartQueries, machine.monotonicClock());
     this.daemonLogger = daemonLogger;
     guardThread = machine.newThread("start-guards");
     SiteConfiguration.ResourceAgents agents = site.resourceAgents();
@@ -156,6 +166,11 @@ public final class MachineExecutor implements AutoCloseable {
             .run(fenceAction)
             .thenAccept(
                 result -> daemonLogger.warn("self-fencing of this machine: " + result.reason()));
+  }
+
+  /** Returns the unit of this daemon if systemd would not start it at boot. Never blocks. */
+  public @Nullable String findDisabledUnit() {
+    return ownUnit != null && ownUnit.isDisabled() ? ownUnit.unit() : null;
   }
 
   @Override

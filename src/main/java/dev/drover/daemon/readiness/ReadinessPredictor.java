@@ -7,11 +7,13 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.RemedyKind;
+import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterReadiness.Limitation;
 import dev.drover.model.status.FaultPrediction;
 import dev.drover.model.status.FaultPrediction.Trigger;
 import dev.drover.model.status.ServiceReadiness;
+import dev.drover.model.status.TakeoverRecord;
 import dev.drover.simulator.exploration.Effect;
 import dev.drover.simulator.forecast.Forecast;
 import dev.drover.simulator.forecast.Forecaster;
@@ -34,6 +36,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Simulates the failure of each service, and the loss of the power or the network of its machine.
@@ -67,9 +70,32 @@ public final class ReadinessPredictor {
       openSimulations--;
     }
 
-    ServiceReadiness readiness() {
+    ServiceReadiness readiness(ClusterMemory memory) {
       return new ServiceReadiness(
-          config.id(), true, needsFailover, openSimulations == 0, List.copyOf(worst.values()));
+          config.id(),
+          true,
+          needsFailover,
+          openSimulations == 0,
+          List.copyOf(worst.values()),
+          findSuccessor()
+              .flatMap(node -> TakeoverRecord.find(primitiveNames(), node, memory))
+              .orElse(null));
+    }
+
+    private Optional<String> findSuccessor() {
+      return Stream.ofNullable(worst.get(Trigger.POWER_LOSS))
+          .filter(prediction -> hosts.size() == 1)
+          .flatMap(prediction -> prediction.nodes().stream())
+          .filter(node -> !hosts.contains(node))
+          .findFirst();
+    }
+
+    private List<String> primitiveNames() {
+      return config
+          .selfAndDescendants()
+          .filter(part -> part.agent() != null)
+          .map(ResourceConfig::id)
+          .toList();
     }
   }
 
@@ -140,7 +166,7 @@ public final class ReadinessPredictor {
     for (ResourceConfig config : forecaster.services()) {
       Service service = running.get(config.id());
       if (service != null) {
-        services.add(service.readiness());
+        services.add(service.readiness(cluster.state().status().memory()));
       } else if (down.contains(config.id())) {
         services.add(new ServiceReadiness(config.id(), false, true, true, List.of()));
       }
@@ -184,7 +210,7 @@ public final class ReadinessPredictor {
   private void reportRisksOn(String host) {
     running.values().stream()
         .filter(service -> service.hosts.contains(host))
-        .map(Service::readiness)
+        .map(service -> service.readiness(cluster.state().status().memory()))
         .filter(ServiceReadiness::isAtRisk)
         .forEach(onEarlyRisk);
   }

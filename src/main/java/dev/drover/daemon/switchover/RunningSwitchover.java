@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param service the service in the decision about that state
  * @param previous the progress that this leader has found last
  * @param age how long the switchover has been that far
+ * @param answers whether the parts answer their clients on the target; empty until they are up
  */
 record RunningSwitchover(
     SwitchoverId id,
@@ -32,7 +33,8 @@ record RunningSwitchover(
     ClusterState state,
     SwitchedService service,
     SwitchoverProgress previous,
-    Duration age) {
+    Duration age,
+    List<EndpointAnswer> answers) {
 
   Duration timeIn(Phase phase) {
     return previous.phase() == phase ? age : Duration.ZERO;

@@ -77,7 +77,13 @@ public final class SwitchoverPlanner {
    */
   public record Accepted(
       SwitchoverReport report, List<ConfigurationOverride> overrides, List<HandoverWait> handovers)
-      implements Verdict {}
+      implements Verdict {
+    /** Returns the same switchover with another record. */
+    public Accepted withRecord(SwitchoverRecord record) {
+      return new Accepted(
+          report, overrides.stream().map(each -> each.withRecord(record)).toList(), handovers);
+    }
+  }
 
   /** A switchover that must not begin. The reason may end with a hint. */
   public record Rejected(String reason) implements Verdict {}

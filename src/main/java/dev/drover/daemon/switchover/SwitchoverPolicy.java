@@ -1,7 +1,9 @@
 package dev.drover.daemon.switchover;
 
+import dev.drover.model.config.ClientEndpoint;
 import dev.drover.model.config.SignerConfig;
 import dev.drover.model.fact.ObservedReturn;
+import dev.drover.model.fact.ObservedSilence;
 import dev.drover.model.fact.ObservedSwitchedPart;
 import dev.drover.model.fact.ObservedSwitchover;
 import dev.drover.model.fact.SwitchoverVerdict;
@@ -95,6 +97,18 @@ public final class SwitchoverPolicy {
               isUp && health.isUnchecked(part),
               conflicts.stream().anyMatch(conflict -> conflict.resource().equals(part)),
               isStopUnconfirmed(running, part)));
+    }
+    for (EndpointAnswer answer : running.answers()) {
+      ClientEndpoint endpoint = answer.endpoint();
+      if (isUp && answer.result().isSilence()) {
+        facts.add(
+            new ObservedSilence(
+                endpoint.resource(),
+                endpoint.address(),
+                record.hasAnswered(endpoint),
+                answer.result() == EndpointAnswer.Result.ANSWERS_LOCALLY,
+                answer.duration().toSeconds()));
+      }
     }
     return facts;
   }

@@ -72,6 +72,7 @@ final class SwitchoverRecords {
         checkTimes,
         watch == null ? null : watch.toMillis(),
         false,
+        null,
         null);
   }
 
@@ -109,6 +110,7 @@ final class SwitchoverRecords {
         readTimes(state, id.node(), parts, List.of(CheckConfig.FAILED_AT)),
         null,
         false,
+        null,
         null);
   }
 

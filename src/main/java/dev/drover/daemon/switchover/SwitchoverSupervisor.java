@@ -1,6 +1,8 @@
 package dev.drover.daemon.switchover;
 
+import dev.drover.daemon.switchover.EndpointAnswer.Result;
 import dev.drover.format.DurationFormat;
+import dev.drover.model.config.ClientEndpoint;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.SwitchoverId;
@@ -33,8 +35,10 @@ public final class SwitchoverSupervisor {
    *
    * @param previous the progress that this leader has found last
    * @param age how long the switchover has been that far
+   * @param answers whether its parts answer their clients on the target
    */
-  public SwitchoverStep advance(SwitchoverId id, SwitchoverProgress previous, Duration age) {
+  public SwitchoverStep advance(
+      SwitchoverId id, SwitchoverProgress previous, Duration age, List<EndpointAnswer> answers) {
     List<ConfigurationOverride> overrides = id.selectOverrides(stored);
     ClusterState state =
         judge.stateWith(overrides.stream().map(ConfigurationOverride::exactRemoval).toList());
@@ -47,7 +51,8 @@ public final class SwitchoverSupervisor {
     if (record == null) {
       record = SwitchoverRecords.infer(id, overrides.get(0).changedAt(), plan, state);
     }
-    var running = new RunningSwitchover(id, record, overrides, state, service, previous, age);
+    var running =
+        new RunningSwitchover(id, record, overrides, state, service, previous, age, answers);
     String failure = record.failure();
     if (failure != null) {
       return handleFailure(running, failure);
@@ -109,18 +114,58 @@ public final class SwitchoverSupervisor {
       return SwitchoverStep.of(SwitchoverJudge.moving(id));
     }
     Optional<String> unchecked = health.findUnchecked();
-    boolean isOverdue = running.isOverdue(judge.now());
-    if (unchecked.isEmpty()
-        && (isOverdue || running.timeIn(Phase.WATCHING).compareTo(health.watchTime()) >= 0)) {
-      return SwitchoverStep.of(completed(id));
+    Optional<EndpointAnswer> awaited =
+        running.answers().stream().filter(answer -> isAwaited(answer, running)).findFirst();
+    boolean isWatched =
+        awaited.isEmpty() && running.timeIn(Phase.WATCHING).compareTo(health.watchTime()) >= 0;
+    if (unchecked.isEmpty() && (isWatched || running.isOverdue(judge.now()))) {
+      return SwitchoverStep.of(withWarning(completed(id), running));
     }
     String text =
-        "%s, and is watched for %s%s"
+        "%s, and is watched for %s%s%s"
             .formatted(
                 service.describePresence(),
                 DurationFormat.format(health.watchTime()),
-                unchecked.map(" and until the checks of %s have passed"::formatted).orElse(""));
+                unchecked.map(" and until the checks of %s have passed"::formatted).orElse(""),
+                awaited
+                    .filter(answer -> running.record().hasAnswered(answer.endpoint()))
+                    .map(answer -> " and until it answers at " + answer.endpoint().address())
+                    .orElse(""));
     return SwitchoverStep.of(new SwitchoverProgress(Stage.MOVING, text, Phase.WATCHING));
+  }
+
+  /** The rules decide how long a service that answered before the move may stay silent. */
+  private static boolean isAwaited(EndpointAnswer answer, RunningSwitchover running) {
+    return answer.result() == Result.PENDING
+        || (answer.result().isSilence() && running.record().hasAnswered(answer.endpoint()));
+  }
+
+  /** Adds to a success that the service is not known to answer its clients. */
+  private static SwitchoverProgress withWarning(
+      SwitchoverProgress success, RunningSwitchover running) {
+    return running.answers().stream()
+        .filter(answer -> answer.result() != Result.ANSWERS_OTHERS)
+        .findFirst()
+        .map(
+            answer ->
+                new SwitchoverProgress(
+                    success.stage(), success.text() + ", but " + describe(answer, running)))
+        .orElse(success);
+  }
+
+  private static String describe(EndpointAnswer answer, RunningSwitchover running) {
+    ClientEndpoint endpoint = answer.endpoint();
+    if (!answer.result().isSilence()) {
+      return "no other node could ask %s at %s\nhint: try it from a client"
+          .formatted(endpoint.resource(), endpoint.address());
+    }
+    return "%s does not answer other nodes at %s%s\nhint: try it from a client, and check the firewall of %s and the option `%s`"
+        .formatted(
+            endpoint.resource(),
+            endpoint.address(),
+            running.record().hasAnswered(endpoint) ? "" : ", and was not seen to do so before",
+            running.record().target(),
+            ClientEndpoint.OPTION);
   }
 
   /** Judges a switchover that a command or another leader has ended. */

@@ -147,7 +147,7 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
   }
 
   private Optional<Defect> examineAgent(AgentId agent) {
-    return RequiredFiles.examineProgram("the agent", fileOf(agent));
+    return RequiredFiles.examineAgent(fileOf(agent));
   }
 
   private Path fileOf(AgentId agent) {

@@ -19,7 +19,9 @@ import java.util.stream.Stream;
 public final class UnitExaminer {
   private static final String PROPERTIES =
       "Id,LoadState,ActiveState,Requires,BindsTo,Wants,Where,User,Group,DynamicUser,"
-          + UnitRequirements.PROPERTIES;
+          + UnitRequirements.PROPERTIES
+          + ","
+          + UnitTrial.PROPERTIES;
 
   /** Files in these directories come and go with the units that create them. */
   private static final List<String> VOLATILE_DIRECTORIES = List.of("/run", "/var/run", "/dev");
@@ -47,6 +49,12 @@ public final class UnitExaminer {
     }
     UnitRequirements unit = answer.get(0);
     List<Defect> defects = new ArrayList<>(findDefects(unit));
+    // Another resource may provide a missing file. Any other defect decides already.
+    ExaminationResult trial =
+        defects.stream().noneMatch(defect -> defect.missingFiles().isEmpty())
+            ? new UnitTrial(programs, unit).run()
+            : ExaminationResult.PASSED;
+    defects.addAll(trial.defects());
     List<String> required =
         Stream.concat(unit.words("Requires").stream(), unit.words("BindsTo").stream()).toList();
     List<String> provided = new ArrayList<>(VOLATILE_DIRECTORIES);
@@ -74,7 +82,7 @@ public final class UnitExaminer {
                 .anyMatch(path -> provided.stream().anyMatch(path::startsWith)));
     return new ExaminationResult(
         defects.stream().distinct().toList(),
-        unit.hasOwnRoot() ? "its programs are in a root directory of its own" : "",
+        unit.hasOwnRoot() ? "its programs are in a root directory of its own" : trial.assumption(),
         false);
   }
 

@@ -1,5 +1,6 @@
 package dev.drover.executor.systemd;
 
+import dev.drover.executor.ProgramFormat;
 import dev.drover.executor.RequiredFiles;
 import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.model.plan.ExaminationResult.Defect;
@@ -24,7 +25,8 @@ final class UnitRequirements {
   /** The properties that this class reads. */
   static final String PROPERTIES =
       "FragmentPath,DropInPaths,ExecStartPre,ExecStart,ExecStartPost,ExecSearchPath,EnvironmentFiles,WorkingDirectory,"
-          + "StateDirectory,CacheDirectory,LogsDirectory,ConfigurationDirectory,RootDirectory,RootImage,BindPaths,BindReadOnlyPaths";
+          + "StateDirectory,CacheDirectory,LogsDirectory,ConfigurationDirectory,RootDirectory,RootImage,BindPaths,BindReadOnlyPaths,"
+          + "ReadWritePaths,ReadOnlyPaths,InaccessiblePaths,ExecPaths,NoExecPaths";
 
   private static final int MAX_UNIT_BYTES = 1 << 20;
   private static final Pattern COMMAND =
@@ -42,6 +44,12 @@ final class UnitRequirements {
   private static final Pattern NEEDS_FILE =
       Pattern.compile(
           "LoadCredential.*|.*(PathExists|PathIsDirectory|DirectoryNotEmpty|FileNotEmpty|FileIsExecutable)");
+
+  /** systemd refuses a start if a path in one of these is missing, unless it begins with `-`. */
+  private static final List<String> MOUNTED_PATHS =
+      List.of("ReadWritePaths", "ReadOnlyPaths", "InaccessiblePaths", "ExecPaths", "NoExecPaths");
+
+  private static final List<String> BOUND_PATHS = List.of("BindPaths", "BindReadOnlyPaths");
 
   /** The parents of the directories that systemd creates for a start. */
   private static final Map<String, String> CREATED_DIRECTORIES =
@@ -80,7 +88,7 @@ final class UnitRequirements {
 
   /** Returns the paths at which systemd mounts something for this unit alone. */
   Stream<String> bindTargets() {
-    return Stream.of("BindPaths", "BindReadOnlyPaths")
+    return BOUND_PATHS.stream()
         .flatMap(property -> words(property).stream())
         .map(bind -> bind.split(":", -1))
         .filter(parts -> parts.length > 1)
@@ -118,8 +126,80 @@ final class UnitRequirements {
     if (!hasOwnRoot()) {
       defects.addAll(examineCommands());
       examineWorkingDirectory().ifPresent(defects::add);
+      MOUNTED_PATHS.forEach(property -> defects.addAll(examinePaths(property)));
     }
+    BOUND_PATHS.forEach(property -> defects.addAll(examinePaths(property)));
     return defects;
+  }
+
+  private List<Defect> examinePaths(String property) {
+    // systemd does not quote a path with a space, whose further words then lack the first slash.
+    return Stream.of(value(property).split(" (?=[-+]*/)", -1))
+        .map(word -> BOUND_PATHS.contains(property) ? word.split(":", -1)[0] : word)
+        .filter(path -> path.matches("/[^\"\\\\]*") && !isPrepared(path))
+        .flatMap(
+            path ->
+                RequiredFiles.examine("in `%s=`, the path".formatted(property), Path.of(path))
+                    .stream())
+        .toList();
+  }
+
+  /** Whether a start may create a path or change its owner, before it runs the main program. */
+  boolean isPrepared(String path) {
+    boolean isNamedByCommand =
+        COMMAND
+            .matcher(value("ExecStartPre"))
+            .results()
+            .flatMap(UnitRequirements::argumentsOf)
+            .anyMatch(word -> word.startsWith("/") && overlap(Path.of(word), Path.of(path)));
+    return isNamedByCommand
+        || createdDirectories().anyMatch(created -> overlap(created, Path.of(path)));
+  }
+
+  private static boolean overlap(Path one, Path other) {
+    return one.startsWith(other) || other.startsWith(one);
+  }
+
+  private Stream<Path> createdDirectories() {
+    return CREATED_DIRECTORIES.entrySet().stream()
+        .flatMap(
+            parent ->
+                words(parent.getKey()).stream().map(name -> Path.of(parent.getValue(), name)));
+  }
+
+  /** Returns the files from which the unit gets variables. */
+  List<String> environmentFiles() {
+    return properties.getOrDefault("EnvironmentFiles", List.of()).stream()
+        .map(line -> line.replaceFirst(" \\(ignore_errors=\\w+\\)$", ""))
+        .filter(file -> file.startsWith("/"))
+        .toList();
+  }
+
+  /**
+   * Returns the program of the first {@code ExecStart=}, if that must succeed and has no defect.
+   */
+  Optional<Path> findMainProgram() {
+    return findMainCommand()
+        .map(command -> command.group(1))
+        .flatMap(
+            program -> program.startsWith("/") ? Optional.of(Path.of(program)) : search(program))
+        .filter(program -> RequiredFiles.examineProgram("the program", program).isEmpty());
+  }
+
+  /** Returns the script that the main program gets, if that is a known interpreter. */
+  Optional<Path> findMainScript() {
+    return findMainCommand()
+        .map(command -> SCRIPT.matcher(command.group(2)))
+        .filter(Matcher::matches)
+        .map(script -> Path.of(script.group(1)));
+  }
+
+  private Optional<MatchResult> findMainCommand() {
+    return COMMAND
+        .matcher(value("ExecStart"))
+        .results()
+        .findFirst()
+        .filter(command -> command.group(3).equals("no"));
   }
 
   private List<Defect> examineCommands() {
@@ -141,15 +221,39 @@ final class UnitRequirements {
 
   private Optional<Defect> examineProgram(String program) {
     if (program.startsWith("/")) {
-      return RequiredFiles.examineProgram("the program", Path.of(program));
+      return RequiredFiles.examineProgram("the program", Path.of(program))
+          .or(() -> examineSearchedInterpreter(Path.of(program)));
     }
-    boolean isFound =
-        !value("ExecSearchPath").isEmpty()
-            || Stream.of(Program.PATH.split(":", -1))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
-    return isFound
+    return !value("ExecSearchPath").isEmpty() || search(program).isPresent()
         ? Optional.empty()
         : Optional.of(Defect.of("the program `%s` is not installed".formatted(program)));
+  }
+
+  /** Looks for the interpreter of {@code #!/usr/bin/env NAME}, unless the unit may set a path. */
+  private Optional<Defect> examineSearchedInterpreter(Path program) {
+    boolean maySetPath =
+        !value("ExecSearchPath").isEmpty()
+            || !environmentFiles().isEmpty()
+            || words("Environment").stream().anyMatch(variable -> variable.startsWith("PATH="));
+    if (maySetPath || !(ProgramFormat.of(program) instanceof ProgramFormat.Script script)) {
+      return Optional.empty();
+    }
+    List<String> words = script.firstLine();
+    boolean isSearched =
+        words.size() == 2 && words.get(0).endsWith("/env") && words.get(1).matches("\\w[\\w.-]*");
+    return isSearched && search(words.get(1)).isEmpty()
+        ? Optional.of(
+            Defect.of(
+                "the interpreter `%s` of `%s` is not installed".formatted(words.get(1), program)))
+        : Optional.empty();
+  }
+
+  private Optional<Path> search(String program) {
+    return Stream.of(Program.PATH.split(":", -1))
+        .filter(folder -> value("ExecSearchPath").isEmpty())
+        .map(folder -> Path.of(folder, program))
+        .filter(Files::isExecutable)
+        .findFirst();
   }
 
   private static Optional<Defect> examineScript(String arguments) {
@@ -161,12 +265,7 @@ final class UnitRequirements {
 
   private Optional<Defect> examineWorkingDirectory() {
     String directory = value("WorkingDirectory");
-    boolean isCreated =
-        CREATED_DIRECTORIES.entrySet().stream()
-            .anyMatch(
-                parent ->
-                    words(parent.getKey()).stream()
-                        .anyMatch(name -> Path.of(parent.getValue(), name).startsWith(directory)));
+    boolean isCreated = createdDirectories().anyMatch(created -> created.startsWith(directory));
     return directory.startsWith("/") && !isCreated
         ? RequiredFiles.examine("the working directory", Path.of(directory))
         : Optional.empty();

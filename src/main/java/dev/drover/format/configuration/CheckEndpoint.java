@@ -45,7 +45,7 @@ public record CheckEndpoint(
   }
 
   /** Reads an HTTP or HTTPS URL without a user; empty if the text is something else. */
-  static Optional<CheckEndpoint> parseUrl(String text) {
+  public static Optional<CheckEndpoint> parseUrl(String text) {
     return parseUri(text).filter(url -> text.matches("https?://.*")).flatMap(CheckEndpoint::ofUri);
   }
 

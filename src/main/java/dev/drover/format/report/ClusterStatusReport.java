@@ -57,7 +57,11 @@ public final class ClusterStatusReport {
   public static String of(
       ClusterStatusData data, Set<Detail> details, @Nullable ClusterReadiness readiness) {
     ClusterStatusReport report = new ClusterStatusReport(data);
-    report.text.append(ReadinessReport.withProblems(data.problems(), readiness)).append('\n');
+    report.text.append(ReadinessReport.withProblems(data.problems(), readiness));
+    if (readiness != null) {
+      report.text.append(TakeoverReport.of(readiness));
+    }
+    report.text.append('\n');
     report.text.append("Cluster name: ").append(data.cluster()).append('\n');
     report.writeSummary();
     String notice = AssessmentReport.managementNotice(data.assessment()).stripTrailing();
@@ -86,6 +90,7 @@ public final class ClusterStatusReport {
     }
     if (readiness != null && details.contains(Detail.READINESS)) {
       report.writeList("Failover Readiness", ReadinessReport.listPredictions(readiness));
+      report.writeList("Takeover Nodes", TakeoverReport.listAll(readiness));
       report.writeList("Examinations", ExaminationReport.listAll(readiness.examinations()));
     }
     report.writeDaemons();

@@ -9,6 +9,7 @@ import dev.drover.model.status.ExaminationState;
 import dev.drover.model.status.ExaminationSubject;
 import dev.drover.model.status.FaultPrediction;
 import dev.drover.model.status.ServiceReadiness;
+import dev.drover.model.status.TakeoverRecord;
 import java.io.IOException;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,15 @@ public final class ReadinessJson {
     json.writeBoolean("needsFailover", service.needsFailover());
     json.writeBoolean("isComplete", service.isComplete());
     json.writeList("faults", service.predictions(), this::write);
+    TakeoverRecord takeover = service.takeover();
+    if (takeover != null) {
+      Instant lastRun = takeover.lastRun();
+      json.startObject("takeover");
+      json.writeText("node", takeover.node());
+      json.writeText("lastRun", lastRun == null ? null : lastRun.toString());
+      json.writeBoolean("hasFailed", takeover.hasFailed());
+      json.endObject();
+    }
   }
 
   private void write(FaultPrediction prediction) throws IOException {

@@ -198,9 +198,14 @@ public enum RemedyKind {
       "every service must be safe to run twice; both members need `reach` and this release, and there must be no other node",
       "drover cluster verify"),
 
+  TRY_SWITCHOVER(
+      "to find out whether that works, switch over when a short interruption is acceptable",
+      "drover resource switchover %1$s %2$s"),
+
   // Members and their machines
   START_DAEMON("", "ssh %1$s systemctl start drover"),
   POWER_ON("power it on if it is off, or else start its daemon", "ssh %1$s systemctl start drover"),
+  ENABLE_DAEMON("", "ssh %1$s systemctl enable %2$s"),
   START_AFTER_SHUTDOWN("start its daemon", "ssh %1$s systemctl start drover"),
   REPLACE_IF_REINSTALLED(
       "if it was reinstalled, give it new files with `drover cluster node replace` instead", ""),
@@ -274,6 +279,11 @@ public enum RemedyKind {
         .map(subject -> of(subject, detail))
         .reduce(Remedy::followedBy)
         .orElse(Remedy.NONE);
+  }
+
+  /** Whether the command logs in at the subject. The advice of such a kind never names that. */
+  public boolean runsOnSubject() {
+    return command.startsWith("ssh %1$s ");
   }
 
   /** Whether the command tells the cluster that the subject has no power. */

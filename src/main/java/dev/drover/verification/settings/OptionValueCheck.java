@@ -1,7 +1,9 @@
 package dev.drover.verification.settings;
 
+import dev.drover.format.configuration.CheckMistake;
 import dev.drover.model.AgentId;
 import dev.drover.model.DurationParser;
+import dev.drover.model.config.ClientEndpoint;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.GuardedUnits;
 import dev.drover.model.config.KeyMistake;
@@ -41,6 +43,7 @@ final class OptionValueCheck {
       case ValidatorKey.ADDRESS, ValidatorKey.FOLLOWER_FILE ->
           checkKey(setting).or(() -> checkUnconditional(setting));
       case OtherSignerCodes.OPTION -> checkExitCodes(setting);
+      case ClientEndpoint.OPTION -> checkEndpoint(setting).or(() -> checkUnconditional(setting));
       case GuardedUnits.OPTION, SignerConfig.MARGIN, SignerConfig.ATTRIBUTE, "remote-node" ->
           checkUnconditional(setting);
       default -> Optional.empty();
@@ -125,6 +128,16 @@ final class OptionValueCheck {
                 setting.lacksProtection(
                     "`%s` needs %s".formatted(mistake.option(), mistake.expected()),
                     "correct that, or remove the option"));
+  }
+
+  private static Optional<Finding> checkEndpoint(PlacedSetting setting) {
+    return CheckMistake.findAll(new ClientEndpoint("", setting.value()).toCheck()).stream()
+        .findFirst()
+        .map(
+            mistake ->
+                setting.misleads(
+                    "no node can ask at the value of `%s`".formatted(setting.name()),
+                    "write " + mistake.expected()));
   }
 
   private static Optional<Finding> checkExitCodes(PlacedSetting setting) {

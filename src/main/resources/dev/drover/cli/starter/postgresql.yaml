@@ -39,7 +39,9 @@ resources:
         - {operation: demote, timeout: 24h}
 
   %include address.yaml
-    options: {failure-timeout: 1h}
+    options:
+      failure-timeout: 1h
+      %include endpoint.yaml
   %include devices.yaml
 %include levels.yaml
 

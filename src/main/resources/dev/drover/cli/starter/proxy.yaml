@@ -29,16 +29,28 @@ resources:
       %end
       # The timeout must exceed that of the unit, which is 90 s by default.
       operations: {monitor: 10s, stop: {timeout: 100s}}
-      %if check-url
+      %if has-checks
       checks:
+        %if check-url
         up: {http: ${check-url}, interval: 1s, timeout: 1s, failures: 2, startup: 10s}
+        %end
+        %if configuration-check
+        # `drover status` reports a configuration with which the proxy would not restart.
+        configuration: {command: ${configuration-check}, affects: status}
+        %end
       %end
   %include address.yaml
-    %unless fencing
-    options: {x-drover-safe-to-run-twice: true}
-    %end
+    options:
+      %unless fencing
+      x-drover-safe-to-run-twice: true
+      %end
+      %if fencing
+      priority: 10
+      %end
+      %if endpoint
+      %include endpoint.yaml
+      %end
   %if fencing
-    options: {priority: 10}
   %include devices.yaml
   %end
 %include levels.yaml

@@ -30,13 +30,26 @@ resources:
       %end
       - primitive: ${unit}
         agent: ${agent}
-        # Only Drover can start the unit: no other unit, no socket, and no `systemctl start`.
-        options: {x-drover-refuse-foreign-starts: true}
+        options:
+          # Only Drover can start the unit: no other unit, no socket, and no `systemctl start`.
+          x-drover-refuse-foreign-starts: true
+          %if endpoint
+          %include endpoint.yaml
+          %end
         # These timeouts must exceed those of the unit, which are 90 s by default.
         operations: {monitor: 10s, start: {timeout: 100s}, stop: {timeout: 100s}}
-        %if check-url
+        %if has-checks
         checks:
+          %if check-url
           up: {http: ${check-url}, startup: 2min}
+          %end
+          %if configuration-check
+          # An idle node reports what would keep the program from starting there.
+          configuration: {command: ${configuration-check}, role: Stopped}
+          %end
+          %if port-check
+          port-free: {command: ${port-check}, role: Stopped}
+          %end
         %end
   %include devices.yaml
 %include levels.yaml

@@ -177,6 +177,22 @@ class StarterCommandTest {
     assertThat(folder.resolve("cluster.yaml")).content().contains(text);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      --unit nginx --address 192.0.2.10/24 | x-drover-answers-at: http://192.0.2.10:80/
+      --unit nginx | nginx -t
+      --unit web --address 192.0.2.10/24 --check-url http://localhost:3000/up | at: http://192.0.2.10:3000/up
+      --unit web --address 2001:db8::10/64 --check-url https://localhost/up | [2001:db8::10]:443
+      """)
+  void serviceIsExaminedAndAskedWhereThatIsKnown(String options, String text) {
+    init("service " + options + PAIR).expect(0);
+
+    assertThat(folder.resolve("cluster.yaml")).content().contains(text);
+  }
+
   @Test
   void heuristicPrecedesThePowerDeviceOfEachLevel() {
     init(SERVICE

@@ -134,7 +134,8 @@ class ClusterProblemFinderTest {
 
   private void condition(String node, Duration certificate, long freeMegabytes) {
     conditions.put(
-        node, new NodeCondition(NOW.plus(certificate), freeMegabytes << 20, "/var/lib/drover"));
+        node,
+        new NodeCondition(NOW.plus(certificate), freeMegabytes << 20, "/var/lib/drover", null));
   }
 
   private void override(Kind kind, String target, String name, String value) {
@@ -193,6 +194,7 @@ class ClusterProblemFinderTest {
             overdue,
             List.of(),
             others.values().stream().sorted((a, b) -> a.name().compareTo(b.name())).toList(),
+            new NodeHosts(Map.of()),
             conditions,
             autostartedServices,
             rulesProblem,

@@ -10,6 +10,7 @@ import dev.drover.daemon.core.TestContexts;
 import dev.drover.daemon.diagnosis.ClusterObservation;
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.daemon.diagnosis.NodeCondition;
+import dev.drover.daemon.diagnosis.NodeHosts;
 import dev.drover.daemon.diagnosis.ReplicationState;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.check.CheckHost;
@@ -94,7 +95,9 @@ final class SampleMetrics implements AutoCloseable {
     metrics =
         new NodeMetrics(
             context,
-            () -> new NodeCondition(NOW.plus(Duration.ofDays(300)), 5L << 30, "/var/lib/drover"),
+            () ->
+                new NodeCondition(
+                    NOW.plus(Duration.ofDays(300)), 5L << 30, "/var/lib/drover", null),
             true);
     state = ClusterFileReader.read(CONFIGURATION, "cluster.yaml");
     carryOutDecisions();
@@ -246,6 +249,7 @@ final class SampleMetrics implements AutoCloseable {
                                 List.of(
                                     new LinkState("h2:7800", true, NOW),
                                     new LinkState("h4:7800", false, NOW)))),
+                        new NodeHosts(Map.of()),
                         Map.of(),
                         Map.of(),
                         null,

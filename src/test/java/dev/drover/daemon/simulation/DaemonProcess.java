@@ -271,7 +271,10 @@ public final class DaemonProcess implements DaemonEnvironment {
   @Override
   public NodeCondition condition() {
     return new NodeCondition(
-        cluster.startTime.plus(Duration.ofDays(300)), machine.isDiskFull ? 0 : 1L << 33, "/data");
+        cluster.startTime.plus(Duration.ofDays(300)),
+        machine.isDiskFull ? 0 : 1L << 33,
+        "/data",
+        machine.startsDaemonAtBoot ? null : "drover.service");
   }
 
   @Override

@@ -81,6 +81,10 @@ public final class SimulatedMachine implements Closeable {
   long bootMillis;
   public Duration clockOffset = Duration.ZERO;
   boolean isDiskFull;
+
+  /** What systemd says about the unit of the daemon. The simulated boot starts it anyway. */
+  public boolean startsDaemonAtBoot = true;
+
   PacemakerState pacemaker = PacemakerState.STOPPED;
 
   /** The time after which a worker node without members reboots; null if it does not. */

@@ -6,6 +6,7 @@ import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.check.RequestAgent;
 import dev.drover.model.config.BlockTimeFormat;
 import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.ClientEndpoint;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
@@ -71,6 +72,15 @@ public final class SimulatedRequests {
   /** How long a request for the key is on its way to the client. */
   public Duration keyDelay = Duration.ZERO;
 
+  /** Whether a firewall keeps other machines from the services on this one. */
+  public boolean dropsClients;
+
+  /** Whether the services here accept connections at the address of their clients. */
+  public boolean listensForClients = true;
+
+  /** Whether they answer their clients with an error. */
+  public boolean deniesPages;
+
   /** How often checks have asked a service. */
   public int readCount;
 
@@ -113,6 +123,15 @@ public final class SimulatedRequests {
 
       cluster.time.after(keyDelay, () -> whenEnded.accept(reportKey()));
       return () -> {};
+    }
+    if (call.resource().contains("/" + ClientEndpoint.CHECK_NAME + "/")) {
+      return ResourceAgent.completeWithoutRunning(
+          reaches(
+                  ClusterFile.serviceOf(call.resource().replaceFirst("/.*", "")),
+                  call.parameters().containsKey("http"))
+              ? output("")
+              : AgentResult.error("Connection timed out", Duration.ZERO),
+          whenEnded);
     }
     if (call.task() == Task.STATUS) {
       String service = ClusterFile.serviceOf(call.resource().replaceFirst("/.*", ""));
@@ -205,5 +224,15 @@ public final class SimulatedRequests {
 
   private static AgentResult output(String text) {
     return new AgentResult(OperationResult.exited(0), text, Duration.ZERO);
+  }
+
+  /** Whether this machine gets an answer from any machine on which a service runs. */
+  private boolean reaches(String service, boolean asksForPage) {
+    return cluster.setup.nodeNames().stream()
+        .map(node -> cluster.machine(node).services)
+        .filter(host -> host.state(service) == SimulatedServices.State.STARTED)
+        .map(host -> host.requests)
+        .filter(host -> !(asksForPage && host.deniesPages))
+        .anyMatch(host -> host.listensForClients && (host == this || !host.dropsClients));
   }
 }

@@ -99,7 +99,9 @@ public final class RulesUpdateHandler {
   }
 
   private Optional<CommandResponse> rejectIfMemberIsTooOld() {
-    return protocolVersions.findRefusal(members()).map(CommandResponse::rejected);
+    return protocolVersions
+        .findRefusal(context.site().memberNames())
+        .map(CommandResponse::rejected);
   }
 
   /** Changes the rules once every member has compiled them. */

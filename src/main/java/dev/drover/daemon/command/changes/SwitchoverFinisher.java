@@ -5,24 +5,30 @@ import dev.drover.controller.EventLine;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.StoredConfiguration;
+import dev.drover.daemon.command.surveys.EndpointSurvey;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.rules.DiagnosisWithFallback;
+import dev.drover.daemon.switchover.EndpointAnswer;
 import dev.drover.daemon.switchover.SwitchoverJudge;
 import dev.drover.daemon.switchover.SwitchoverPolicy;
 import dev.drover.daemon.switchover.SwitchoverStep;
 import dev.drover.daemon.switchover.SwitchoverSupervisor;
+import dev.drover.model.config.Configuration;
 import dev.drover.protocol.Capability;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.SwitchoverId;
 import dev.drover.protocol.SwitchoverProgress;
+import dev.drover.protocol.SwitchoverProgress.Phase;
 import dev.drover.protocol.SwitchoverProgress.Stage;
 import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.SwitchoverRecord;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,6 +51,10 @@ public final class SwitchoverFinisher {
   private final LeadershipManager leadership;
   private final QueryThread thread;
   private final DiagnosisWithFallback diagnosis;
+  private final EndpointSurvey endpoints;
+
+  /** The requests to the services that are being watched. */
+  private final Map<SwitchoverId, EndpointWatch> endpointWatches = new HashMap<>();
 
   /** The latest verdicts of this member, oldest switchover first. */
   private final Map<SwitchoverId, Verdict> verdicts = new LinkedHashMap<>();
@@ -59,7 +69,9 @@ public final class SwitchoverFinisher {
       NodeContext context,
       StoredConfiguration stored,
       ClusterRules rules,
-      LeadershipManager leadership) {
+      LeadershipManager leadership,
+      EndpointSurvey endpoints) {
+    this.endpoints = endpoints;
     this.context = context;
     this.stored = stored;
     this.rules = rules;
@@ -72,6 +84,7 @@ public final class SwitchoverFinisher {
   public void check() {
     List<SwitchoverId> running = SwitchoverId.findAll(stored.snapshot().overrides());
     ActiveLeader leader = leadership.activeLeader();
+    endpointWatches.keySet().retainAll(running);
     if (running.isEmpty()
         || leader == null
         || leader.clusterController().executionPolicy().isEmpty()) {
@@ -80,6 +93,7 @@ public final class SwitchoverFinisher {
     if (judgedBy.get() != leader) {
       // A new leader has not seen the service meanwhile, so its watch begins anew.
       running.forEach(verdicts::remove);
+      endpointWatches.clear();
       judgedBy = new WeakReference<>(leader);
     }
     List<ConfigurationOverride> locations = stored.locationOverrides();
@@ -89,8 +103,9 @@ public final class SwitchoverFinisher {
       if (pending.add(id)) {
         Verdict last = lastVerdict(id);
         Duration age = Duration.between(last.since(), now());
+        List<EndpointAnswer> answers = askEndpoints(id, last.progress(), locations);
         thread.compute(
-            () -> supervisor.advance(id, last.progress(), age),
+            () -> supervisor.advance(id, last.progress(), age, answers),
             step -> follow(leader, id, locations, step),
             failure -> {
               pending.remove(id);
@@ -100,6 +115,23 @@ public final class SwitchoverFinisher {
             });
       }
     }
+  }
+
+  /** Has other nodes ask a service while it is watched, and returns what they have found. */
+  private List<EndpointAnswer> askEndpoints(
+      SwitchoverId id, SwitchoverProgress progress, List<ConfigurationOverride> locations) {
+    SwitchoverRecord record = id.selectOverrides(locations).get(0).switchoverRecord();
+    if (record == null || !record.arrived()) {
+      return List.of();
+    }
+    Configuration configuration = stored.replicatedState().appliedConfiguration();
+    EndpointWatch watch =
+        endpointWatches.computeIfAbsent(
+            id, first -> new EndpointWatch(endpoints, context.monotonicClock()));
+    if (progress.phase() == Phase.WATCHING) {
+      watch.ask(record, configuration);
+    }
+    return watch.answers(record, configuration);
   }
 
   /** Answers how far a switchover has come. It has ended only once its overrides are gone. */

@@ -3,26 +3,33 @@ package dev.drover.daemon.command.changes;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.StoredConfiguration;
+import dev.drover.daemon.command.surveys.EndpointSurvey;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.readiness.LiveCluster;
 import dev.drover.daemon.readiness.LiveClusterReader;
 import dev.drover.daemon.readiness.OutagePredictor;
+import dev.drover.daemon.switchover.AskedEndpoints;
+import dev.drover.daemon.switchover.EndpointAnswer;
 import dev.drover.daemon.switchover.LateBlock;
 import dev.drover.daemon.switchover.SwitchoverPlanner;
 import dev.drover.daemon.switchover.SwitchoverPlanner.Accepted;
 import dev.drover.daemon.switchover.SwitchoverPlanner.Rejected;
 import dev.drover.daemon.switchover.SwitchoverPlanner.Verdict;
+import dev.drover.model.config.ClientEndpoint;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.protocol.OperatorRequest.ShowSwitchover;
 import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.SwitchoverRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
 
 /** Begins switchovers, and reports their progress. On the event loop only. */
 public final class SwitchoverHandler {
@@ -35,13 +42,16 @@ public final class SwitchoverHandler {
   private final StoredConfiguration stored;
   private final QueryThread thread;
   private final SwitchoverFinisher finisher;
+  private final EndpointSurvey endpoints;
 
   public SwitchoverHandler(
       NodeContext context,
       LiveClusterReader reader,
       StoredConfiguration stored,
       QueryThread thread,
-      SwitchoverFinisher finisher) {
+      SwitchoverFinisher finisher,
+      EndpointSurvey endpoints) {
+    this.endpoints = endpoints;
     this.context = context;
     this.reader = reader;
     this.stored = stored;
@@ -63,8 +73,13 @@ public final class SwitchoverHandler {
           if (verdict instanceof Rejected rejected) {
             request.reject("nothing was changed: " + rejected.reason());
           } else if (verdict instanceof Accepted accepted) {
-            whenChainAdvances(
-                accepted, request, () -> carryOut(command, accepted, before, request));
+            askEndpoints(
+                command,
+                accepted,
+                request,
+                asked ->
+                    whenChainAdvances(
+                        asked, request, () -> carryOut(command, asked, before, request)));
           }
         },
         request.respond());
@@ -94,6 +109,34 @@ public final class SwitchoverHandler {
           "the simulation took longer than %d s%nhint: try again, or use `drover resource move`"
               .formatted(ReadinessHandler.TIME_LIMIT.toSeconds()));
     }
+  }
+
+  /** Notes which parts answer other nodes now. Only their silence afterwards is a failure. */
+  private void askEndpoints(
+      BeginSwitchover command,
+      Accepted accepted,
+      LeaderCommandContext request,
+      Consumer<Accepted> then) {
+    SwitchoverRecord record =
+        accepted.overrides().isEmpty() ? null : accepted.overrides().get(0).switchoverRecord();
+    if (record == null || command.isSimulation()) {
+      then.accept(accepted);
+      return;
+    }
+    Configuration configuration = request.state().configuration();
+    List<ClientEndpoint> asked = AskedEndpoints.beforeMove(record, configuration);
+    endpoints.ask(
+        asked,
+        record.source(),
+        configuration,
+        results -> {
+          List<String> answering =
+              asked.stream()
+                  .filter(each -> results.get(each) == EndpointAnswer.Result.ANSWERS_OTHERS)
+                  .map(ClientEndpoint::address)
+                  .toList();
+          then.accept(accepted.withRecord(record.withAnswering(answering)));
+        });
   }
 
   /** Waits for a block that is late, so that no signer is stopped at the beginning of a halt. */

@@ -3,6 +3,7 @@ package dev.drover.daemon.command.nodes;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.diagnosis.NodeHosts;
 import dev.drover.daemon.leader.NodeListUpdater;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.fact.ClusterProblem;
@@ -38,7 +39,12 @@ public final class NodeChangeHandler {
   }
 
   public void show(ShowNodes command, LeaderCommandContext request) {
-    String progress = updater.describeChange().map(NodeChangeHandler::describe).orElse("");
+    String progress =
+        updater
+            .describeChange()
+            .map(NodeHosts.of(context.site())::applyTo)
+            .map(NodeChangeHandler::describe)
+            .orElse("");
     request.respond(
         CommandResponse.ok(progress)
             .withData(ResponseData.EMPTY.withNodes(context.site().nodeList())));

@@ -251,7 +251,9 @@ public final class StatusReporter {
               .toList(),
           daemons,
           warnings,
-          machines.addTo(ClusterProblemFinder.find(observation)),
+          machines.addTo(ClusterProblemFinder.find(observation)).stream()
+              .map(observation.hosts()::applyTo)
+              .toList(),
           explain.apply(decision).stoppedResources());
     };
   }

@@ -39,6 +39,7 @@ import dev.drover.daemon.command.reports.StatusReporter;
 import dev.drover.daemon.command.surveys.AgentCatalogueHandler;
 import dev.drover.daemon.command.surveys.CheckTrialHandler;
 import dev.drover.daemon.command.surveys.ClusterObserver;
+import dev.drover.daemon.command.surveys.EndpointSurvey;
 import dev.drover.daemon.command.surveys.ExaminationHandler;
 import dev.drover.daemon.command.surveys.FencingDeviceTester;
 import dev.drover.daemon.command.surveys.NodeSurvey;
@@ -132,10 +133,12 @@ final class CommandHandlers {
     forecasts =
         new CommandForecasts(context, dependencies.readiness().reader(), stored, outageThread);
     readiness = new ReadinessHandler(context, dependencies.readiness(), stored, outageThread);
-    SwitchoverFinisher finisher = new SwitchoverFinisher(context, stored, rules, leadership);
+    EndpointSurvey endpoints = new EndpointSurvey(survey, context.node());
+    SwitchoverFinisher finisher =
+        new SwitchoverFinisher(context, stored, rules, leadership, endpoints);
     switchovers =
         new SwitchoverHandler(
-            context, dependencies.readiness().reader(), stored, outageThread, finisher);
+            context, dependencies.readiness().reader(), stored, outageThread, finisher, endpoints);
     migration = new MigrationHandler(dependencies, survey, stored, forecasts);
     exporter = new StateExporter(replicatedState, rules, queryThread);
     PrivateParameterSurvey privateParameters = new PrivateParameterSurvey(survey);
@@ -233,8 +236,11 @@ final class CommandHandlers {
   }
 
   private void showCondition(Consumer<CommandResponse> respond) {
-    var data = new ResponseData(null, null, null, false, null, NodeCondition.RELEASE);
-    respond.accept(CommandResponse.ok(localNode.condition().get().toText()).withData(data));
+    NodeCondition condition = localNode.condition().get();
+    var data =
+        new ResponseData(
+            null, null, null, false, null, NodeCondition.RELEASE, condition.disabledUnit());
+    respond.accept(CommandResponse.ok(condition.toText()).withData(data));
   }
 
   void testDevice(CommandRequest command, Consumer<CommandResponse> respond) {

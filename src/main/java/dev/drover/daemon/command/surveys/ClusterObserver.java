@@ -10,6 +10,7 @@ import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.daemon.diagnosis.HandoverProblems;
 import dev.drover.daemon.diagnosis.HealthProblems;
 import dev.drover.daemon.diagnosis.NodeCondition;
+import dev.drover.daemon.diagnosis.NodeHosts;
 import dev.drover.daemon.diagnosis.ReplicationState;
 import dev.drover.daemon.diagnosis.StoredRulesProblems;
 import dev.drover.daemon.leader.ActiveLeader;
@@ -171,6 +172,7 @@ public final class ClusterObserver {
     List<OperationAssignment> slow =
         activeLeader == null ? List.of() : activeLeader.slowOperations();
     List<OtherNode> otherNodes = otherNodes();
+    NodeHosts hosts = NodeHosts.of(context.site());
     Map<String, NodeCondition> otherConditions = conditions.others();
     Map<String, Set<String>> autostartedServices = autostartCollector.autostartedServices();
     String rulesProblem = dependencies.rules().problem();
@@ -209,6 +211,7 @@ public final class ClusterObserver {
           overdue,
           slow,
           otherNodes,
+          hosts,
           nodeConditions,
           autostartedServices,
           rulesProblem,

@@ -79,7 +79,8 @@ final class NodeConditionCollector {
 
   private void responseReceived(String node, CommandResponse response) {
     if (response.exitCode() == CommandResponse.OK) {
-      NodeCondition.parse(response.text()).ifPresent(found -> conditions.put(node, found));
+      NodeCondition.parse(response.text(), response.result().disabledUnit())
+          .ifPresent(found -> conditions.put(node, found));
       releases.compute(node, (name, former) -> response.result().release());
     }
   }

@@ -1,0 +1,90 @@
+package dev.drover.format.report;
+
+import dev.drover.format.ShellCommand;
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
+import dev.drover.model.status.ClusterReadiness;
+import dev.drover.model.status.ServiceReadiness;
+import dev.drover.model.status.TakeoverRecord;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Writes when the services last ran on the nodes that would take them over. */
+final class TakeoverReport {
+  private static final int MAX_PARAGRAPHS = 3;
+
+  /** Services that have moved within this unit of time share a sentence. */
+  private static final ChronoUnit SAME_TIME = ChronoUnit.HOURS;
+
+  private TakeoverReport() {}
+
+  /** Returns a paragraph for each node and time, beginning with the nodes that are untried. */
+  static String of(ClusterReadiness readiness) {
+    Map<TakeoverRecord, List<ServiceReadiness>> groups = new LinkedHashMap<>();
+    readiness.services().stream()
+        .filter(service -> service.takeover() != null && !service.isAtRisk())
+        .sorted(Comparator.comparing(service -> recordOf(service).lastRun() != null))
+        .forEach(
+            service ->
+                groups.computeIfAbsent(keyOf(service), first -> new ArrayList<>()).add(service));
+    StringBuilder text = new StringBuilder();
+    groups.values().stream().limit(MAX_PARAGRAPHS).forEach(group -> text.append(describe(group)));
+    if (groups.size() > MAX_PARAGRAPHS) {
+      text.append(
+          ProblemReport.paragraph(
+              "The last runs of further services are not shown.", "drover status --full"));
+    }
+    return text.toString();
+  }
+
+  /** Returns a line for each service. */
+  static List<String> listAll(ClusterReadiness readiness) {
+    return readiness.services().stream()
+        .filter(service -> service.takeover() != null)
+        .map(service -> state(List.of(service.service()), recordOf(service)))
+        .toList();
+  }
+
+  private static TakeoverRecord recordOf(ServiceReadiness service) {
+    return Objects.requireNonNull(service.takeover());
+  }
+
+  private static TakeoverRecord keyOf(ServiceReadiness service) {
+    TakeoverRecord record = recordOf(service);
+    Instant time = record.lastRun();
+    return new TakeoverRecord(
+        record.node(), time == null ? null : time.truncatedTo(SAME_TIME), record.hasFailed());
+  }
+
+  private static String describe(List<ServiceReadiness> group) {
+    List<String> names = group.stream().map(ServiceReadiness::service).toList();
+    TakeoverRecord record = recordOf(group.get(0));
+    String sentence = state(names, record) + ".";
+    if (record.lastRun() != null && !record.hasFailed()) {
+      return ProblemReport.paragraph(sentence, null);
+    }
+    Remedy remedy = RemedyKind.TRY_SWITCHOVER.of(names.get(0), record.node());
+    return ProblemReport.paragraph(sentence + " " + remedy.sentence(), ShellCommand.of(remedy));
+  }
+
+  private static String state(List<String> services, TakeoverRecord record) {
+    String names = ReadinessReport.join(services);
+    Instant time = record.lastRun();
+    if (time == null) {
+      return "%s would take over %s, which %s never run there"
+          .formatted(record.node(), names, services.size() == 1 ? "has" : "have");
+    }
+    return "%s would take over %s, which last ran there at %s%s"
+        .formatted(
+            record.node(),
+            names,
+            AssessmentReport.date(time),
+            record.hasFailed() ? ", and left after a failure" : "");
+  }
+}
