@@ -51,6 +51,8 @@ Feature: Every check can fail
     And "web" was not probed on "elm"
     # found: start disk on ash is missing
     And "web" was started on "ash" before "disk" was started there
+    # found: start disk is missing
+    And "web" was started before "disk" was started
     # found: start mail on elm is missing
     And "web" was started on "ash" before "mail" was started on "elm"
     # found: start disk is missing

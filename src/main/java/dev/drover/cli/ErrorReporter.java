@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.Model.CommandSpec;
@@ -77,7 +78,7 @@ final class ErrorReporter implements IExecutionExceptionHandler {
       }
       return command.subcommands().isEmpty()
           ? "unexpected argument `" + word + "`"
-          : "unknown command `" + word + "`" + hintLine(word, command.subcommands().keySet());
+          : "unknown command `" + word + "`" + hintForCommand(word, command);
     }
     String message = String.valueOf(error.getMessage());
     boolean isFromPicocli =
@@ -87,6 +88,26 @@ final class ErrorReporter implements IExecutionExceptionHandler {
     return isFromPicocli
         ? Character.toLowerCase(message.charAt(0)) + message.substring(1)
         : message;
+  }
+
+  /** Names the commands of this name at a deeper level, or else one with a similar name. */
+  private static String hintForCommand(String word, CommandSpec parent) {
+    List<String> nested =
+        descendantsOf(parent)
+            .filter(command -> command.name().equals(word))
+            .map(CommandSpec::qualifiedName)
+            .distinct()
+            .sorted()
+            .toList();
+    return nested.isEmpty()
+        ? hintLine(word, parent.subcommands().keySet())
+        : "\nhint: did you mean `" + String.join("` or `", nested) + "`?";
+  }
+
+  private static Stream<CommandSpec> descendantsOf(CommandSpec parent) {
+    return parent.subcommands().values().stream()
+        .map(CommandLine::getCommandSpec)
+        .flatMap(command -> Stream.concat(Stream.of(command), descendantsOf(command)));
   }
 
   private static String crashFileNote(Throwable failure) {

@@ -34,10 +34,15 @@ final class IncrementalCompiler {
   /**
    * The rules of a directory.
    *
+   * @param factLoader finds the facts that the rules declare
    * @param renamingNotices a message for each name of an earlier release that the rules use
    * @param compiledRules the names of the rules that had to be compiled
    */
-  record Result(RuleModelLoader models, List<String> renamingNotices, List<String> compiledRules) {}
+  record Result(
+      RuleModelLoader models,
+      ClassLoader factLoader,
+      List<String> renamingNotices,
+      List<String> compiledRules) {}
 
   /**
    * A rule of the directory.
@@ -144,6 +149,7 @@ final class IncrementalCompiler {
         cached.stream().anyMatch(entry -> !entry.renamingNotices().isEmpty());
     return new Result(
         new MixedRules(rules, packaged, factLoader),
+        factLoader,
         hasCachedNotices
             ? RuleCompiler.findRenamingNotices(parts, edited)
             : compiled.renamingNotices(),

@@ -90,6 +90,11 @@ public final class RuleCoverage {
     return ends;
   }
 
+  /** Returns whether a name is that of a rule, or of one of its companions. */
+  static boolean belongsTo(String name, RuleDescription rule) {
+    return name.equals(rule.name()) || name.startsWith(rule.name() + SEPARATOR);
+  }
+
   private static String companionName(String rule, int count) {
     return rule + SEPARATOR + count;
   }

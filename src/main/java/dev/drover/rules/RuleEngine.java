@@ -3,6 +3,7 @@ package dev.drover.rules;
 import dev.drover.rules.compiler.RuleCompiler;
 import dev.drover.rules.compiler.RuleCompiler.Strictness;
 import dev.drover.rules.compiler.RuleParts;
+import dev.drover.rules.compiler.ShadowedFacts;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
@@ -13,6 +14,7 @@ import dev.drover.rules.source.StageNames;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -63,13 +65,34 @@ public final class RuleEngine {
   /** What the engines for decisions and for checks share. */
   private record Loaded(
       RuleModelLoader models,
+      ClassLoader factLoader,
       @Nullable RuleCoverage coverage,
       RuleFolder folder,
       List<String> renamingNotices,
       boolean isPackaged) {
     Network buildNetwork(Predicate<String> stages) {
-      KieBase base = models.load(stages).build(coverage);
-      return new Network(base, new DeferredPropagation(base));
+      RuleModels rules = models.load(stages);
+      try {
+        KieBase base = rules.build(coverage);
+        return new Network(base, new DeferredPropagation(base));
+      } catch (RuntimeException failure) {
+        RuleDescription rule =
+            rules
+                .findUnbuildable()
+                .flatMap(RuleCatalogue.of(folder)::find)
+                .orElseThrow(() -> failure);
+        throw new InvalidRulesException(
+            RuleCompiler.describeFailure(
+                folder.displayPath(rule.file()), rule.line(), rule.name(), failure));
+      }
+    }
+
+    Class<?> loadFact(String className) {
+      try {
+        return factLoader.loadClass(className);
+      } catch (ClassNotFoundException missing) {
+        throw new IllegalStateException("compiled rules without " + className, missing);
+      }
     }
   }
 
@@ -97,7 +120,11 @@ public final class RuleEngine {
    * @throws InvalidRulesException if the directory or a rule in it cannot be used
    */
   public static RuleEngine load(Path rulesDir) {
-    RuleFolder folder = RuleFolder.read(rulesDir);
+    return load(RuleFolder.read(rulesDir));
+  }
+
+  /** Like {@link #load(Path)}, for rules that were already read. */
+  public static RuleEngine load(RuleFolder folder) {
     RuleEngine known = findInUse(folder);
     return known != null ? known : share(load(folder, RuleCache.forCurrentUser(), null));
   }
@@ -133,7 +160,8 @@ public final class RuleEngine {
     PrecompiledRules packaged = PrecompiledRules.find();
     if (packaged != null && packaged.wereCompiledFrom(folder)) {
       RuleModelLoader models = stages -> RuleModels.precompiled(packaged, stages);
-      return new RuleEngine(new Loaded(models, coverage, folder, List.of(), true));
+      return new RuleEngine(
+          new Loaded(models, RuleEngine.class.getClassLoader(), coverage, folder, List.of(), true));
     }
     return fromCompiledRules(
         IncrementalCompiler.load(folder, Strictness.NEW_RULES, packaged, cache), folder, coverage);
@@ -262,10 +290,33 @@ public final class RuleEngine {
     return new RuleEngine(loaded, network, settings);
   }
 
+  /** Returns an engine in which only one of these rules fires, whatever its stage. */
+  public RuleEngine withOnly(RuleDescription rule) {
+    RuleEngine engine =
+        switch (rule.stage()) {
+          case StageNames.VERIFY -> checks();
+          case StageNames.DIAGNOSE -> diagnosis().orElseThrow();
+          default -> this;
+        };
+    return engine.withSettings(
+        new RuleSession.SessionSettings(
+            name -> RuleCoverage.belongsTo(name, rule) && settings.ruleFilter().test(name),
+            settings.insertionOrder()));
+  }
+
+  /** Returns the class of each fact that the rules declare, by its name in the declaration. */
+  public Map<String, Class<?>> declaredFacts() {
+    Map<String, Class<?>> classes = new HashMap<>();
+    ShadowedFacts.findClassNames(folder)
+        .forEach((name, className) -> classes.put(name, loaded.loadFact(className)));
+    return classes;
+  }
+
   static RuleEngine fromCompiledRules(
       IncrementalCompiler.Result rules, RuleFolder folder, @Nullable RuleCoverage coverage) {
     return new RuleEngine(
-        new Loaded(rules.models(), coverage, folder, rules.renamingNotices(), false));
+        new Loaded(
+            rules.models(), rules.factLoader(), coverage, folder, rules.renamingNotices(), false));
   }
 
   /**

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
@@ -77,6 +78,18 @@ record RuleModels(List<Rule> rules, ClassLoader loader) {
     return KieBaseBuilder.createKieBaseFromModel(
         coverage == null ? List.of(model) : List.of(model, coverage.createCompanions(model)),
         RuleBaseFactory.newKnowledgeBaseConfiguration(new Properties(), loader));
+  }
+
+  /** Returns the name of the first rule from which Drools cannot build a network. */
+  Optional<String> findUnbuildable() {
+    for (Rule rule : rules) {
+      try {
+        new RuleModels(List.of(rule), loader).build(null);
+      } catch (RuntimeException failure) {
+        return Optional.of(rule.getName());
+      }
+    }
+    return Optional.empty();
   }
 
   /**

@@ -45,6 +45,10 @@ public final class Scheduler {
     this.defaults = defaults;
   }
 
+  public RuleEngine rules() {
+    return rules;
+  }
+
   /** Returns whether an operator has written or changed rules, so that they may never end. */
   public boolean hasOwnRules() {
     return !rules.isPackaged();

@@ -35,6 +35,7 @@ class CommandTreeTest {
           Map.entry("demo", "runs until it is stopped; DemoClusterIT tests it"),
           Map.entry("drbd fence-peer", "needs DRBD; the lab's command drbd runs it"),
           Map.entry("drbd unfence-peer", "needs DRBD; the lab's command drbd runs it"),
+          Map.entry("rules lsp", "serves an editor; NeovimTest runs it"),
           Map.entry("stonith fence", "ends a node; the lab's scenario fence-request runs it"),
           Map.entry("migrate back", "ends the management; MigrateCommandTest runs it"),
           Map.entry("migrate finish", "needs a migration; MigrateCommandTest runs it"),
@@ -113,6 +114,7 @@ class CommandTreeTest {
         // the rules stay as they were, so that the next example does not compile them again
         Files.deleteIfExists(folder.resolve("my-rules/3-score/fast-disk.drl"));
         Files.deleteIfExists(folder.resolve("my-rules/3-score/fast-disk.yaml"));
+        Files.deleteIfExists(folder.resolve("my-rules/3-score/fast-disk.examples.yaml"));
       }
     }
     assertEquals("", String.join("\n", problems));

@@ -54,7 +54,10 @@ class RuleEngineTest {
           return compiled.models().load(stages);
         };
     engine =
-        RuleEngine.fromCompiledRules(new Result(slowChecks, List.of(), List.of()), folder, null);
+        RuleEngine.fromCompiledRules(
+            new Result(slowChecks, getClass().getClassLoader(), List.of(), List.of()),
+            folder,
+            null);
     threads.execute(engine::checks);
     loadingBegan.get(TIMEOUT_SECONDS, SECONDS);
   }

@@ -18,12 +18,6 @@ public final class TestRuleEngines {
     return RuleEngine.load(folder, null);
   }
 
-  /** Returns an engine in which only one rule fires. */
-  public static RuleEngine withOnlyRule(RuleEngine rules, String rule) {
-    return rules.withSettings(
-        new RuleSession.SessionSettings(rule::equals, DEFAULT.insertionOrder()));
-  }
-
   /** Returns an engine in which one rule does not fire. */
   public static RuleEngine withoutRule(RuleEngine rules, String rule) {
     return rules.withSettings(

@@ -60,6 +60,7 @@ class ArchitectureTest {
           "recording",
           "client",
           "daemon",
+          "editor",
           "cli");
 
   /** Whatever decides: the same state, rules and clock value give the same decision. */
@@ -225,7 +226,9 @@ class ArchitectureTest {
             "executor.systemd",
             "org.freedesktop..",
             "simulator.reader",
-            "io.cucumber..");
+            "io.cucumber..",
+            "editor",
+            "org.eclipse.lsp4j..");
     libraries.forEach(
         (name, library) ->
             check(

@@ -1,26 +1,20 @@
 package dev.drover.cli.common;
 
 import dev.drover.format.DaemonThreads;
-import dev.drover.format.ShellCommand;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
-import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.GuardedResources;
+import dev.drover.rules.check.LikelyMistakes;
 import dev.drover.rules.compiler.RuleLiterals;
 import dev.drover.rules.compiler.RuleLiterals.ClusterNames;
-import dev.drover.rules.compiler.SuspiciousRuleFinder;
-import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
-import dev.drover.rules.source.ReplacedRules;
 import dev.drover.rules.source.RuleFolder;
-import dev.drover.rules.source.SafetyRules;
 import dev.drover.rules.source.StageNames;
-import dev.drover.rules.upgrade.CompatibilityNotices;
 import dev.drover.scheduler.facts.DecisionInput;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -29,19 +23,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
 /** Warns of rules that compile, but are probably wrong. */
 public final class RuleWarnings {
   private RuleWarnings() {}
-
-  /** Names today's form of what a directory has from an earlier release. */
-  public static void printCompatibilityNotices(Path folder, PrintWriter err) {
-    CompatibilityNotices.describe(RuleFolder.readAccepted(folder))
-        .forEach(notice -> Diagnostics.warning(err, notice));
-  }
 
   /** Prints a warning for each such rule in a directory, and returns their number. */
   public static int print(Path folder, PrintWriter err) {
@@ -64,35 +52,7 @@ public final class RuleWarnings {
 
   /** Returns the warnings that {@link #print} prints. */
   public static List<String> find(Path folder) {
-    RuleFolder builtIn = BuiltInRules.read();
-    RuleFolder rules = RuleFolder.readAccepted(folder);
-    List<String> warnings = new ArrayList<>();
-    SuspiciousRuleFinder.of(builtIn)
-        .find(rules)
-        .forEach(problem -> warnings.add(problem.toString()));
-    Optional<Policy> policy = Policy.read(folder);
-    if (policy.isPresent()) {
-      warnings.addAll(new SafetyRules(builtIn).describeRisks(policy.get().manifest()));
-      for (ClusterProblem changed : ReplacedRules.findChanged(policy.get(), builtIn)) {
-        warnings.add(
-            "%s: %s%nhint: %s"
-                .formatted(
-                    policy.get().manifest().displayPath(),
-                    changed.cause(),
-                    changed.remedy().advice()));
-      }
-      warnings.addAll(CompatibilityNotices.describe(policy.get().manifest()));
-    } else if (rules.hasAllStages()) {
-      new SafetyRules(builtIn)
-          .findGaps(rules)
-          .ifPresent(
-              gaps ->
-                  warnings.add(
-                      "%s %s%nhint: run `drover policy upgrade %s` to convert it to a policy"
-                          .formatted(
-                              folder, gaps.describe(), ShellCommand.quote(folder.toString()))));
-    }
-    return warnings;
+    return LikelyMistakes.find(folder, Map.of()).describe();
   }
 
   /**

@@ -11,6 +11,7 @@ import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.status.ClusterState;
 import dev.drover.recording.RecordingFolder;
+import dev.drover.rules.example.ExampleFiles;
 import dev.drover.simulator.reader.ScenarioReader;
 import dev.drover.simulator.scenario.Scenario;
 import java.io.IOException;
@@ -92,7 +93,7 @@ public sealed interface SimulationInput {
   static List<Path> findFiles(List<Path> paths) throws IOException, InputException {
     return FolderSearch.find(
         paths,
-        SimulationInput::isSupported,
+        file -> isSupported(file) && !ExampleFiles.contains(file),
         "no file to simulate",
         "a directory with cluster files, scenarios or CIBs");
   }

@@ -4,6 +4,7 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.status.GuardedResources;
+import dev.drover.rules.example.ExampleFiles;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.StageNames;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Spec;
     name = "init",
     description = {
       "Create a policy: a directory for your own rules, which extend the built-in ones.",
-      "It starts with a manifest, a rule, a scenario and a feature. The tests pass without changes."
+      "It starts with a manifest, a rule with its example, a scenario and a feature. The tests pass without changes."
     },
     footer = "  drover policy init my-policy")
 final class PolicyInitCommand implements Callable<Integer> {
@@ -43,7 +44,10 @@ final class PolicyInitCommand implements Callable<Integer> {
     Path manifest = folder.resolve(PolicyManifest.FILE_NAME);
     RuleTemplate template =
         new RuleTemplate(
-            folder, StageNames.SCORE, "fast-disk", List.of(".drl", ".yaml", ".feature"));
+            folder,
+            StageNames.SCORE,
+            "fast-disk",
+            List.of(".drl", ExampleFiles.SUFFIX, ".yaml", ".feature"));
     if (Files.exists(manifest)) {
       throw rejection(
           "`" + manifest + "` already exists",

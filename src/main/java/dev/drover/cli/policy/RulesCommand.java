@@ -15,7 +15,7 @@ import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.Prose;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.status.ClusterState;
-import dev.drover.rules.RuleEngine;
+import dev.drover.rules.check.RuleCheck;
 import dev.drover.rules.source.FormerRuleNames;
 import dev.drover.rules.source.OptionReaders;
 import dev.drover.rules.source.Policy;
@@ -29,6 +29,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -50,6 +51,7 @@ import picocli.CommandLine.Spec;
       RulesCommand.ShowCommand.class,
       RulesCommand.CheckCommand.class,
       RulesFactsCommand.class,
+      RulesLspCommand.class,
       RulesNewCommand.class,
       RulesWeightsCommand.class
     },
@@ -281,19 +283,19 @@ public final class RulesCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InputException {
       Path checkedFolder = checkedFolder();
-      RuleEngine engine = RuleEngine.load(checkedFolder);
-      engine.openSession().close();
+      RuleCheck check = RuleCheck.run(checkedFolder, Map.of());
       PrintWriter err = spec.commandLine().getErr();
-      engine.renamingNotices().forEach(notice -> Diagnostics.warning(err, notice));
-      RuleWarnings.printCompatibilityNotices(checkedFolder, err);
-      int warnings = RuleWarnings.print(checkedFolder, err);
+      check.notices().forEach(notice -> Diagnostics.warning(err, notice.toString()));
+      List<String> likelyMistakes = check.warnings().describe();
+      likelyMistakes.forEach(warning -> Diagnostics.warning(err, warning));
+      int warnings = likelyMistakes.size();
       if (cluster != null) {
         ClusterState state = SimulationInput.read(cluster).cluster();
         warnings += RuleWarnings.printUnknownNames(checkedFolder, List.of(state), err);
       }
       PrintWriter out = spec.commandLine().getOut();
       out.println(
-          RulesCommand.describeCount(engine.catalogue().rules())
+          RulesCommand.describeCount(check.catalogue().rules())
               + ", "
               + (warnings == 0 ? "no problems" : Prose.count(warnings, "warning")));
       return (isStrict && warnings > 0 ? ExitCode.EXPECTATION_FAILED : ExitCode.OK).number();

@@ -5,6 +5,7 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
+import dev.drover.rules.example.ExampleFiles;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.StageNames;
 import java.io.IOException;
@@ -21,11 +22,11 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Implements {@code drover rules new}, which creates a rule with its scenario. */
+/** Implements {@code drover rules new}, which creates a rule with its tests. */
 @Command(
     name = "new",
     description = {
-      "Create a rule file and a scenario that shows what the rule does. Both run without changes.",
+      "Create a rule file, an example that tests the rule alone, and a scenario that shows what it does. All run without changes.",
       "They are created in the --rules directory (default: my-rules), such as one that `drover policy init` created. If it does not exist, it is created as a copy of the built-in rules."
     },
     footer = "  drover rules new --rules my-rules 3-score/fast-disk")
@@ -56,7 +57,8 @@ final class RulesNewCommand implements Callable<Integer> {
       throw UsageException.unknownWord(stage, "a stage", StageNames.ALL);
     }
     Path folder = Objects.requireNonNullElse(rules.selectedFolder(), DEFAULT_FOLDER);
-    RuleTemplate template = new RuleTemplate(folder, stage, parts[1], List.of(".drl", ".yaml"));
+    RuleTemplate template =
+        new RuleTemplate(folder, stage, parts[1], List.of(".drl", ExampleFiles.SUFFIX, ".yaml"));
     Optional<Path> existing = template.findExistingFile();
     if (existing.isPresent()) {
       throw new UsageException(
@@ -73,9 +75,13 @@ final class RulesNewCommand implements Callable<Integer> {
     template.write();
     Path rule = template.file(".drl");
     Path scenario = template.file(".yaml");
-    out.printf("Created %s and %s%n", rule, scenario);
+    Path example = template.file(ExampleFiles.SUFFIX);
+    out.printf("Created %s, %s and %s%n", rule, example, scenario);
     out.printf(
-        "Run them: drover simulate --rules %s %s%n",
+        "Test the rule: drover test --rules %s %s%n",
+        ShellCommand.quote(folder.toString()), ShellCommand.quote(example.toString()));
+    out.printf(
+        "Run the scenario: drover simulate --rules %s %s%n",
         ShellCommand.quote(folder.toString()), ShellCommand.quote(scenario.toString()));
     return ExitCode.OK.number();
   }

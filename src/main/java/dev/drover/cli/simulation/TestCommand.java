@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "test",
     description = {
-      "Run scenario files and Gherkin features.",
+      "Run scenario files, Gherkin features, and examples of single rules.",
       "Without a path, run the tests of the policy, or else the built-in tests."
     },
     footer = "  drover test web.feature --rules my-rules")
@@ -44,7 +44,7 @@ public final class TestCommand implements Callable<Integer> {
       paramLabel = "FILE|DIRECTORY",
       arity = "0..*",
       description =
-          "Scenario files and feature files. A directory is searched recursively. `FILE:LINE` is one scenario of a feature.")
+          "Files with scenarios, features or rule examples. A directory is searched recursively. `FILE:LINE` is one scenario of a feature.")
   private List<Path> paths = List.of();
 
   @Option(
@@ -142,9 +142,10 @@ public final class TestCommand implements Callable<Integer> {
     UnusedFiles.find(tests, rules, suite.sources())
         .forEach(unused -> Diagnostics.warning(err, unused.toString()));
     if (Policy.isAt(rules) && exitCode != ExitCode.BAD_DATA) {
-      int warnings =
-          RuleWarnings.print(rules, err)
-              + RuleWarnings.printUnknownNames(rules, suite.clusters(), err);
+      int warnings = RuleWarnings.print(rules, err);
+      if (!suite.clusters().isEmpty()) {
+        warnings += RuleWarnings.printUnknownNames(rules, suite.clusters(), err);
+      }
       exitCode = isStrict && warnings > 0 ? ExitCode.EXPECTATION_FAILED : exitCode;
     }
     if (showCoverage) {

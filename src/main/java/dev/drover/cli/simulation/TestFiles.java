@@ -8,6 +8,7 @@ import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.Prose;
 import dev.drover.format.SetAsideFiles;
 import dev.drover.format.ShellCommand;
+import dev.drover.rules.example.ExampleFiles;
 import dev.drover.rules.source.SkippedRuleFiles;
 import dev.drover.simulator.reader.FeatureReader;
 import dev.drover.simulator.scenario.Scenario;
@@ -20,7 +21,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Finds and reads feature files and scenario files. */
+/** Finds and reads feature files and scenario files, and finds files of rule examples. */
 final class TestFiles {
   /**
    * A key of a scenario at the beginning of a line, or after the mark at the beginning of a file.
@@ -36,8 +37,8 @@ final class TestFiles {
   private TestFiles() {}
 
   /**
-   * Replaces each directory by the features and scenarios below it, sorted by path. A file also
-   * counts if it only looks like one, so that its mistakes are reported.
+   * Replaces each directory by the tests below it, sorted by path. A file also counts if it only
+   * looks like one, so that its mistakes are reported.
    *
    * @throws InputException if a directory contains no such file
    */
@@ -45,7 +46,7 @@ final class TestFiles {
     checkExistence(paths);
     return FolderSearch.find(
         paths,
-        file -> isFeature(file) || isScenario(file),
+        file -> isFeature(file) || isScenario(file) || ExampleFiles.contains(file),
         "no test",
         "a directory with features (`*.feature`) or scenarios (`*.yaml`)");
   }
@@ -58,7 +59,7 @@ final class TestFiles {
     }
   }
 
-  /** Returns whether a directory contains a feature or a scenario. */
+  /** Returns whether a directory contains a test. */
   static boolean existBelow(Path folder) throws IOException {
     try {
       return !find(List.of(folder)).isEmpty();

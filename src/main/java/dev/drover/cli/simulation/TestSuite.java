@@ -8,6 +8,8 @@ import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.PrintableText;
 import dev.drover.model.status.ClusterState;
+import dev.drover.rules.example.ExampleFiles;
+import dev.drover.rules.example.ExampleResult;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
@@ -88,6 +90,9 @@ final class TestSuite {
   private final PrintWriter err;
   private Map<Path, TestFile> files = Map.of();
 
+  /** The files with rule examples. These are quick, so each run reads and runs them again. */
+  private List<Path> exampleFiles = List.of();
+
   TestSuite(Options options, PrintWriter out, PrintWriter err) {
     this.options = options;
     this.out = out;
@@ -96,8 +101,10 @@ final class TestSuite {
 
   /** Returns the files that the tests were read from, including cluster files. */
   Set<Path> sources() {
-    return files.values().stream()
-        .flatMap(file -> file.sources().stream())
+    return Stream.concat(
+            files.values().stream().map(TestFile::sources),
+            exampleFiles.stream().map(file -> InputSources.of(file, List.of())))
+        .flatMap(Set::stream)
         .collect(Collectors.toSet());
   }
 
@@ -132,9 +139,16 @@ final class TestSuite {
       throws IOException, InputException {
     long start = System.nanoTime();
     Map<String, String> unreadableFiles = readFiles();
-    List<Test> tests = selectTests(unreadableFiles.isEmpty());
-    if (!tests.isEmpty()) {
+    boolean runsExamples =
+        !exampleFiles.isEmpty() && options.tags().stream().allMatch(TagFilter::matchesUntagged);
+    List<Test> tests = selectTests(unreadableFiles.isEmpty() && !runsExamples);
+    ExampleRun examples = ExampleRun.NONE;
+    if (!tests.isEmpty() || runsExamples) {
       Scheduler scheduler = schedulerSupplier.get();
+      if (runsExamples) {
+        examples = ExampleRun.of(exampleFiles, scheduler.rules());
+        report(examples, unreadableFiles);
+      }
       Map<Boolean, List<Test>> byUrgency =
           tests.stream().collect(Collectors.partitioningBy(test -> test.isUrgent));
       List<Test> urgent = byUrgency.getOrDefault(true, List.of());
@@ -149,39 +163,52 @@ final class TestSuite {
     }
     print(
         TestReport.summary(
-            results, unreadableFiles.size(), Duration.ofNanos(System.nanoTime() - start)));
+            results,
+            examples.results(),
+            unreadableFiles.size(),
+            Duration.ofNanos(System.nanoTime() - start)));
     if (options.junitFile() != null) {
       try (Writer writer = Files.newBufferedWriter(options.junitFile())) {
-        JUnitReport.write(results, unreadableFiles, writer);
+        JUnitReport.write(results, examples.results(), unreadableFiles, writer);
       }
     }
     if (!unreadableFiles.isEmpty()) {
       return Optional.of(ExitCode.BAD_DATA);
     }
-    if (options.isStrict() && files.values().stream().anyMatch(TestFile::hasWarnings)) {
+    if (options.isStrict()
+        && (examples.hasWarnings() || files.values().stream().anyMatch(TestFile::hasWarnings))) {
       print("FAILED: `--strict` allows no warnings about the files");
       return Optional.of(ExitCode.EXPECTATION_FAILED);
     }
     return Optional.of(
-        results.stream().allMatch(TestResult::holds) ? ExitCode.OK : ExitCode.EXPECTATION_FAILED);
+        examples.holds() && results.stream().allMatch(TestResult::holds)
+            ? ExitCode.OK
+            : ExitCode.EXPECTATION_FAILED);
   }
 
   /** Reads the files that are new or cannot be read, and returns the problems of the latter. */
   private Map<String, String> readFiles() throws IOException, InputException {
     Map<Path, TestFile> current = new LinkedHashMap<>();
     Map<String, String> unreadableFiles = new LinkedHashMap<>();
-    for (Path path : TestFiles.find(options.paths()).stream().distinct().toList()) {
+    List<Path> paths =
+        new ArrayList<>(TestFiles.find(options.paths()).stream().distinct().toList());
+    exampleFiles = paths.stream().filter(ExampleFiles::contains).toList();
+    paths.removeAll(exampleFiles);
+    for (Path path : paths) {
       TestFile known = files.get(path);
       TestFile file = known == null || known.failure() != null ? read(path) : known;
       current.put(path, file);
       if (file.failure() != null) {
-        unreadableFiles.put(
-            path.toString(), String.join("\n", Diagnostics.messages(file.failure())));
-        Diagnostics.error(err, file.failure());
+        reportUnreadable(path, file.failure(), unreadableFiles);
       }
     }
     files = current;
     return unreadableFiles;
+  }
+
+  private void reportUnreadable(Path file, Exception failure, Map<String, String> unreadableFiles) {
+    unreadableFiles.put(file.toString(), String.join("\n", Diagnostics.messages(failure)));
+    Diagnostics.error(err, failure);
   }
 
   private TestFile read(Path path) {
@@ -207,10 +234,10 @@ final class TestSuite {
     return options.tags().stream().allMatch(filter -> filter.matches(scenario));
   }
 
-  private List<Test> selectTests(boolean areAllRead) throws InputException {
+  private List<Test> selectTests(boolean isOneRequired) throws InputException {
     List<Test> all = files.values().stream().flatMap(file -> file.tests().stream()).toList();
     List<Test> selected = all.stream().filter(test -> hasTags(test.scenario)).toList();
-    if (selected.isEmpty() && areAllRead) {
+    if (selected.isEmpty() && isOneRequired) {
       List<String> known =
           all.stream()
               .flatMap(test -> test.scenario.origin().tags().stream())
@@ -281,6 +308,18 @@ final class TestSuite {
       print(TestReport.failure(result));
       if (options.explain()) {
         print(TestReport.explanation(result));
+      }
+    }
+  }
+
+  private void report(ExampleRun examples, Map<String, String> unreadableFiles) {
+    examples
+        .invalidFiles()
+        .forEach((file, failure) -> reportUnreadable(file, failure, unreadableFiles));
+    for (ExampleResult result : examples.results()) {
+      result.warnings().forEach(warning -> Diagnostics.warning(err, warning.toString()));
+      if (!result.holds()) {
+        print(result.describeFailures());
       }
     }
   }

@@ -5,6 +5,7 @@ import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
@@ -39,6 +40,7 @@ record CompilerErrorExplanation(
   private static final String IMPORTED_FACT = "a fact that the file imports";
   private static final Pattern DURATION =
       Pattern.compile("(?<![\\w$.])\\d+(?:ms|s|sec|m|min|h)\\b");
+  private static final Pattern SCORE_PARAMETER = Pattern.compile("[( ]Score \\w");
   private static final Pattern BOUND_VARIABLE = Pattern.compile("(\\$\\w+)\\s*:");
 
   private static final List<MessagePattern> MESSAGE_PATTERNS =
@@ -72,6 +74,12 @@ record CompilerErrorExplanation(
           messagePattern(
               "The method (\\w+)\\(.*\\) is undefined for the type (\\w+)",
               (m, c) -> unknownMember(m.group(1), m.group(2), c)),
+          messagePattern(
+              "Method (\\w+) on class ([\\w.$]+) with arguments \\[] is missing",
+              (m, c) -> unknownMember(m.group(1), m.group(2), c)),
+          messagePattern(
+              "The method ((\\w+)\\(.*\\)) in the type (\\w+) is not applicable for the arguments (\\(.*\\))",
+              CompilerErrorExplanation::wrongArguments),
           messagePattern(
               "The field \\w+\\.(\\w+) is not visible",
               (m, c) ->
@@ -192,18 +200,39 @@ record CompilerErrorExplanation(
 
   private static CompilerErrorExplanation unknownMember(String name, String type, Context context) {
     String simpleName = type.substring(type.lastIndexOf('.') + 1);
-    return withClosestName(
+    return new CompilerErrorExplanation(
         1,
         name,
         "a field or method of `" + simpleName + "`",
-        context.vocabulary().memberNames(type));
+        new MemberHints(context.vocabulary()).forUnknownMember(name, type));
   }
 
   private static CompilerErrorExplanation wrongConstructor(MatchResult match, Context context) {
-    String constructorCall =
-        context.vocabulary().constructorCall(match.group(1)).orElse("other arguments");
+    String type = match.group(1);
+    String arguments = match.group(2);
+    String found = "new " + type + arguments;
+    int count = arguments.equals("()") ? 0 : arguments.split(",", -1).length;
+    Optional<String> factories = new MemberHints(context.vocabulary()).forConstructor(type, count);
+    if (factories.isPresent()) {
+      return new CompilerErrorExplanation(1, found, "a factory method", factories.get());
+    }
+    String expected = context.vocabulary().constructorCall(type).orElse("other arguments");
     return new CompilerErrorExplanation(
-        1, "new " + match.group(1) + match.group(2), "`" + constructorCall + "`", null);
+        1, found, "`" + expected + "`", hintForScore(arguments, expected));
+  }
+
+  private static CompilerErrorExplanation wrongArguments(MatchResult match, Context context) {
+    String name = match.group(2);
+    String signatures = new MemberHints(context.vocabulary()).signaturesOf(match.group(3), name);
+    String expected = signatures.isEmpty() ? "`" + match.group(1) + "`" : signatures;
+    return new CompilerErrorExplanation(
+        1, name + match.group(4), expected, hintForScore(match.group(4), expected));
+  }
+
+  private static @Nullable String hintForScore(String argumentTypes, String signature) {
+    boolean lacksScore =
+        SCORE_PARAMETER.matcher(signature).find() && !argumentTypes.contains("Score");
+    return lacksScore ? "write a score as `new Score(100)` or `Score.INFINITY`" : null;
   }
 
   private static List<String> importableClasses(MatchResult match, Context context) {

@@ -265,11 +265,11 @@ final class CompilerErrorLocator {
   }
 
   /**
-   * Finds a text as whole words. The arguments of a constructor are ignored, because the compiler
-   * lists their types.
+   * Finds a text as whole words. The arguments of a call are ignored, because the compiler lists
+   * their types.
    */
   private static Optional<Integer> findOffset(String text, RuleSourceText source, int from) {
-    String searchedText = text.startsWith("new ") ? text.replaceFirst("\\(.*", "") : text;
+    String searchedText = text.replaceFirst("^((?:new )?\\w+)\\(.*", "$1");
     Matcher match =
         Pattern.compile("(?<![\\w$])" + Pattern.quote(searchedText) + "(?!\\w)")
             .matcher(source.code());

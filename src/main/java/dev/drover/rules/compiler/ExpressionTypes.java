@@ -154,6 +154,8 @@ final class ExpressionTypes {
         boolean isText = left.form() == ValueKind.Form.TEXT || right.form() == ValueKind.Form.TEXT;
         yield isText ? String.class : double.class;
       }
+      case BINARY_AND, BINARY_OR, XOR -> typeOf(binary.getLeft(), fact);
+      case LEFT_SHIFT, SIGNED_RIGHT_SHIFT, UNSIGNED_RIGHT_SHIFT -> long.class;
       default -> boolean.class;
     };
   }

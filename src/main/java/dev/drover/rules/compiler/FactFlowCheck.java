@@ -1,5 +1,7 @@
 package dev.drover.rules.compiler;
 
+import static dev.drover.rules.source.StageNames.moment;
+
 import dev.drover.format.Prose;
 import dev.drover.rules.compiler.RuleOutline.FactConclusion;
 import dev.drover.rules.compiler.RuleOutline.FactCondition;
@@ -27,7 +29,7 @@ final class FactFlowCheck {
   private final Set<String> concludedByShippedRules;
   private final Set<String> readByShippedRules;
 
-  /** The first moment at which a rule concludes a fact; see {@link #moment}. */
+  /** The first moment at which a rule concludes a fact; see {@link StageNames#moment}. */
   private final Map<String, Integer> firstConclusions = new TreeMap<>();
 
   /** The last moment at which a rule reads a fact. */
@@ -67,12 +69,6 @@ final class FactFlowCheck {
 
   private static Stream<String> conditions(List<RuleOutline> rules) {
     return rules.stream().flatMap(rule -> rule.conditions().stream()).map(FactCondition::fact);
-  }
-
-  /** Returns the position of a stage. The first two run alternately, so they count as one. */
-  private static int moment(String stage) {
-    return Math.max(
-        StageNames.WITH_CHECKS.indexOf(StageNames.FENCE), StageNames.WITH_CHECKS.indexOf(stage));
   }
 
   /** Finds rules in the wrong stage. */
@@ -148,7 +144,7 @@ final class FactFlowCheck {
     String unlisted = readByShippedRules.contains(fact) ? StageNames.ASSESS : StageNames.EXECUTE;
     // Later rules may still read a conclusion, but it no longer has its documented effect.
     return SchedulerFacts.lastReadAfter(fact)
-        .map(FactFlowCheck::moment)
+        .map(StageNames::moment)
         .orElse(Math.max(readByRules, moment(unlisted)));
   }
 

@@ -1,5 +1,6 @@
 package dev.drover.rules.compiler;
 
+import dev.drover.rules.source.RuleFolder;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -9,6 +10,7 @@ import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.LinkedHashSet;
@@ -24,10 +26,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the facts and members that rules can use. It serves to explain wrong names and to translate
- * former ones.
+ * Lists the facts and members that rules can use. It serves to explain wrong names, to translate
+ * former ones, and to complete names in an editor.
  */
-final class FactVocabulary {
+public final class FactVocabulary {
   private static final String MODEL_FOLDER = "dev/drover/model";
   private static final String MODEL_PACKAGE = "dev.drover.model.";
   private static final String CLASS_SUFFIX = ".class";
@@ -52,6 +54,11 @@ final class FactVocabulary {
       model = ofModel(FactVocabulary.class.getClassLoader());
     }
     return model;
+  }
+
+  /** Lists the classes of the model, and the valid declarations of a directory. */
+  public static FactVocabulary of(RuleFolder folder) {
+    return ofModel().with(DeclaredFacts.compile(folder, new ArrayList<>()));
   }
 
   /** Lists the classes of the model that a class loader finds. */
@@ -98,12 +105,12 @@ final class FactVocabulary {
   }
 
   /** Returns the simple names of all facts and of the types of their members. */
-  Set<String> typeNames() {
+  public Set<String> typeNames() {
     return Collections.unmodifiableSet(classes.keySet());
   }
 
   /** Returns whether a rule file declares a fact of this name. */
-  boolean isDeclared(String type) {
+  public boolean isDeclared(String type) {
     return (RuleCompiler.DRL_PACKAGE + "." + type).equals(classes.get(type));
   }
 
@@ -125,19 +132,25 @@ final class FactVocabulary {
    * type is not a record.
    */
   Optional<String> constructorCall(String type) {
-    return find(type)
-        .filter(Class::isRecord)
-        .map(
-            found ->
-                Stream.of(found.getRecordComponents())
-                    .map(
-                        component ->
-                            component.getType().getSimpleName() + " " + component.getName())
-                    .collect(Collectors.joining(", ", "new " + type + "(", ")")));
+    return find(type).filter(Class::isRecord).map(found -> "new " + type + describeFields(found));
+  }
+
+  /** Returns the fields of a record, such as {@code (String node)}. */
+  public static String describeFields(Class<?> type) {
+    return Stream.of(type.getRecordComponents())
+        .map(component -> component.getType().getSimpleName() + " " + component.getName())
+        .collect(Collectors.joining(", ", "(", ")"));
+  }
+
+  /** Returns the parameters of a method, such as {@code (String node)}. */
+  public static String describeParameters(Method method) {
+    return Stream.of(method.getParameters())
+        .map(parameter -> parameter.getType().getSimpleName() + " " + parameter.getName())
+        .collect(Collectors.joining(", ", "(", ")"));
   }
 
   /** Returns whether a method creates a fact of its class, like {@code Standby.of}. */
-  static boolean isFactory(Method method) {
+  public static boolean isFactory(Method method) {
     return Modifier.isStatic(method.getModifiers())
         && Modifier.isPublic(method.getModifiers())
         && method.getReturnType() == method.getDeclaringClass();
@@ -159,7 +172,7 @@ final class FactVocabulary {
   }
 
   /** Finds a class by its name, with or without its package. */
-  Optional<Class<?>> find(String type) {
+  public Optional<Class<?>> find(String type) {
     String simple = type.substring(type.lastIndexOf('.') + 1);
     try {
       return Optional.of(Class.forName(classes.getOrDefault(simple, type), true, classLoader));

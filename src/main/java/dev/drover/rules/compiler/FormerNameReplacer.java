@@ -9,6 +9,7 @@ import com.github.javaparser.ast.expr.NameExpr;
 import com.github.javaparser.ast.expr.SimpleName;
 import dev.drover.rules.compiler.FormerNameReplacer.FormerNameUse;
 import dev.drover.rules.source.RuleFolder.RuleFile;
+import dev.drover.rules.source.RuleNotice;
 import dev.drover.rules.source.RuleSourceText;
 import java.util.HashMap;
 import java.util.List;
@@ -48,10 +49,16 @@ final class FormerNameReplacer {
           && current.equals(other.current);
     }
 
+    RuleNotice toNotice() {
+      return new RuleNotice(
+          file,
+          line,
+          "`%s` is now called `%s`; the old name still works".formatted(former, current));
+    }
+
     @Override
     public String toString() {
-      return "%s:%d: `%s` is now called `%s`; the old name still works"
-          .formatted(file, line, former, current);
+      return toNotice().toString();
     }
   }
 

@@ -2,12 +2,14 @@ package dev.drover.rules.compiler;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.drover.format.Prose;
 import dev.drover.rules.compiler.FormerNameReplacer.FormerNameUse;
 import dev.drover.rules.compiler.RuleParts.Part;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
+import dev.drover.rules.source.RuleNotice;
 import dev.drover.rules.source.TaskConstants;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,6 +19,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.drools.compiler.builder.impl.KnowledgeBuilderConfigurationImpl;
@@ -105,19 +108,56 @@ public final class RuleCompiler {
       Function<Part, String> keyOf,
       Strictness strictness,
       String artifact) {
+    Consumer<List<Part>> compiler = some -> compile(parts, some, keyOf, strictness, artifact);
+    List<RuleProblem> problems = new ArrayList<>();
+    try {
+      CompiledRules rules = tryToCompile(parts, selected, keyOf, strictness, artifact, problems);
+      if (problems.isEmpty()) {
+        return rules;
+      }
+    } catch (InvalidRulesException rejectedBeforeCompilation) {
+      throw rejectedBeforeCompilation;
+    } catch (RuntimeException | StackOverflowError | AssertionError failure) {
+      problems.add(describeFailure(parts.folder().path().toString(), 0, null, failure));
+    }
+    throw new InvalidRulesException(
+        ConstructHints.explain(
+            parts.folder(), FailingPartFinder.locate(problems, selected, compiler)));
+  }
+
+  /** Describes an unexpected failure of Drools, which rules can cause. */
+  public static RuleProblem describeFailure(
+      String file, int line, @Nullable String rule, Throwable failure) {
+    return new RuleProblem(
+        file,
+        line,
+        0,
+        rule,
+        new Prose(
+            "code on which the compiler fails (%s)"
+                .formatted(failure.toString().lines().findFirst().orElse(""))),
+        "a rule that compiles",
+        "simplify the rule, for example by splitting it in two");
+  }
+
+  /**
+   * Checks and compiles some parts.
+   *
+   * @param problems receives the problems of the compilation, which may lack a position
+   * @throws InvalidRulesException if the checks before the compilation find problems
+   */
+  private static CompiledRules tryToCompile(
+      RuleParts parts,
+      List<Part> selected,
+      Function<Part, String> keyOf,
+      Strictness strictness,
+      String artifact,
+      List<RuleProblem> problems) {
     List<FormerNameUse> formerNameUses = new ArrayList<>();
-    List<RuleProblem> problems = new ArrayList<>(parts.declarationProblems());
-    RuleFolder original = parts.folder();
     Map<String, byte[]> declaredFacts = parts.declaredFacts();
     FactVocabulary vocabulary = FactVocabulary.ofModel().with(declaredFacts);
     RuleFolder folder = translate(parts.reduceTo(selected), formerNameUses);
-    problems.addAll(RuleLint.check(folder));
-    problems.addAll(RuleLint.checkUniqueNames(original));
-    List<DescrResource> files = parse(folder, problems);
-    if (strictness == Strictness.NEW_RULES) {
-      problems.addAll(checkConditions(folder, files, vocabulary));
-    }
-    InvalidRulesException.throwIfAny(problems);
+    List<DescrResource> files = parseAndCheck(parts, folder, vocabulary, strictness);
     Map<String, List<String>> ruleNames = findRuleNames(selected, keyOf, files);
     List<String> errors = new ArrayList<>();
     CompiledRules rules = compileParsed(files, List.of(), vocabulary, artifact, errors);
@@ -131,7 +171,6 @@ public final class RuleCompiler {
         errors.isEmpty()
             ? ForbiddenReferenceCheck.check(folder, rules)
             : CompilerErrorLocator.findProblems(folder, vocabulary, errors));
-    InvalidRulesException.throwIfAny(problems);
     Map<String, byte[]> classes = new TreeMap<>(rules.classes());
     classes.putAll(declaredFacts);
     return new CompiledRules(
@@ -139,6 +178,31 @@ public final class RuleCompiler {
         classes,
         ruleNames,
         formerNameUses.stream().map(FormerNameUse::toString).toList());
+  }
+
+  /**
+   * Parses the selected parts of a directory.
+   *
+   * @throws InvalidRulesException with all problems that are found without compiling
+   */
+  private static List<DescrResource> parseAndCheck(
+      RuleParts parts, RuleFolder selected, FactVocabulary vocabulary, Strictness strictness) {
+    List<RuleProblem> forbidden = new ArrayList<>(RuleLint.check(selected));
+    List<RuleProblem> invalid = new ArrayList<>();
+    List<DescrResource> files = parse(selected, invalid);
+    if (strictness == Strictness.NEW_RULES) {
+      forbidden.addAll(RuleLint.checkNewRules(selected));
+      invalid.addAll(checkConditions(selected, files, vocabulary));
+    }
+    invalid.removeIf(problem -> forbidden.stream().anyMatch(problem::hasPositionOf));
+
+    List<RuleProblem> problems =
+        new ArrayList<>(ConstructHints.explain(parts.folder(), parts.declarationProblems()));
+    problems.addAll(forbidden);
+    problems.addAll(RuleLint.checkUniqueNames(parts.folder()));
+    problems.addAll(ConstructHints.explain(parts.folder(), invalid));
+    InvalidRulesException.throwIfAny(problems);
+    return files;
   }
 
   /** Assigns each parsed rule to the last part of its file that begins before it. */
@@ -164,6 +228,13 @@ public final class RuleCompiler {
     List<FormerNameUse> uses = new ArrayList<>();
     translate(parts.reduceTo(selected), uses);
     return uses.stream().map(FormerNameUse::toString).toList();
+  }
+
+  /** Returns a notice for each name of an earlier release in a directory. */
+  public static List<RuleNotice> findFormerNames(RuleFolder folder) {
+    List<FormerNameUse> uses = new ArrayList<>();
+    translate(folder, uses);
+    return uses.stream().map(FormerNameUse::toNotice).toList();
   }
 
   /**
@@ -199,6 +270,7 @@ public final class RuleCompiler {
         files,
         (file, parsed) -> {
           ProblemLocator locator = new ProblemLocator(file);
+          parsed.getRules().forEach(rule -> OopathCheck.check(rule, facts, locator, problems));
           parsed.getRules().forEach(rule -> ComparisonCheck.check(rule, facts, locator, problems));
           parsed.getRules().forEach(rule -> AccumulateCheck.check(rule, locator, problems));
           parsed.getRules().forEach(rule -> TimeZoneCheck.check(rule, facts, locator, problems));

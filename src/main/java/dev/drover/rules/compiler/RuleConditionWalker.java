@@ -39,6 +39,9 @@ final class RuleConditionWalker {
      * @param isNegated whether the condition is inside of a {@code not}
      */
     default void visitFact(PatternDescr condition, boolean isNegated) {}
+
+    /** Visits an OOPath in place of a pattern, which names no fact. */
+    default void visitOopath(PatternDescr condition) {}
   }
 
   private final ExpressionTypes types;
@@ -62,7 +65,9 @@ final class RuleConditionWalker {
   }
 
   private void visit(BaseDescr element) {
-    if (element instanceof PatternDescr pattern) {
+    if (element instanceof PatternDescr path && path.getObjectType() == null) {
+      visitor.visitOopath(path);
+    } else if (element instanceof PatternDescr pattern) {
       visitPattern(pattern);
     } else if (element instanceof AccumulateDescr accumulate) {
       visit(accumulate.getInput());

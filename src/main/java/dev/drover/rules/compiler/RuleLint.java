@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the text of rules for language features that are not allowed. A rule may only match facts
@@ -22,57 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RuleLint {
   static final int MAX_RULES = RuleCompiler.MAX_RULES;
-
-  private record ForbiddenPattern(Pattern pattern, String expected, @Nullable String suggestion) {}
-
-  private static final String CONDITIONS_ONLY = "a rule that depends on its conditions alone";
-  private static final String USE_NOT =
-      "use a condition with `not` to make the rule depend on another one";
-  private static final String FACTS_AND_VALUES_ONLY = "nothing but facts and their values";
-
-  private static final List<ForbiddenPattern> FORBIDDEN_PATTERNS =
-      List.of(
-          forbidWords(
-              "salience|no-loop|lock-on-active|activation-group|ruleflow-group|auto-focus|date-effective|date-expires"
-                  + "|calendars|enabled\\s+(?:true|false)",
-              CONDITIONS_ONLY,
-              USE_NOT),
-          forbidCalls("timer|duration", CONDITIONS_ONLY, USE_NOT),
-          forbidWords(
-              "agenda-group",
-              "no agenda group",
-              "delete the line: the directory determines the stage"),
-          forbidWords(
-              "declare",
-              "a declaration such as `declare Hot`, with a line such as `node : String` for each field, and `end`",
-              null),
-          forbidWords(
-              "global|function|query|unit|dialect|template|extends",
-              "imports, declarations of facts, and rules only",
-              "use a method of a fact in `dev.drover.model` instead"),
-          forbidCalls(
-              "eval",
-              "a condition on a field",
-              "use a condition such as `field == $other`, which can be indexed"),
-          forbidCalls(
-              "modify|update|delete|retract|insert",
-              "a conclusion with `insertLogical(new …)`",
-              "use `insertLogical`, which also removes the fact when its conditions are no longer true"),
-          forbidCalls(
-              "for|while|do",
-              "one conclusion for each match",
-              "replace the loop with a condition on the facts"),
-          forbidWords(
-              "System|Runtime|Process|ProcessBuilder|Thread|ThreadLocal|Class|ClassLoader|Module|Random|MVEL|drools"
-                  + "|kcontext|Math\\.random|Instant\\.now",
-              FACTS_AND_VALUES_ONLY,
-              null),
-          new ForbiddenPattern(
-              Pattern.compile("(?<=\\.)\\s*(?:getClass|forName|currentTimeMillis|nanoTime)\\b"),
-              FACTS_AND_VALUES_ONLY,
-              null),
-          forbidWords(
-              "(?:java|javax|jdk|sun|com|org)(?:\\.\\w+)+", "a name that is imported", null));
 
   private static final Pattern IMPORT =
       Pattern.compile("(?m)^[ \\t]*import\\s+(static\\s+|function\\s+)?([\\w.*]+)");
@@ -91,16 +39,15 @@ final class RuleLint {
     return problems;
   }
 
-  private static ForbiddenPattern forbidWords(
-      String words, String expected, @Nullable String suggestion) {
-    return new ForbiddenPattern(
-        Pattern.compile("(?<![\\w.$-])(?:" + words + ")(?![\\w-])"), expected, suggestion);
-  }
-
-  private static ForbiddenPattern forbidCalls(
-      String words, String expected, @Nullable String suggestion) {
-    return new ForbiddenPattern(
-        Pattern.compile("(?<![\\w.$-])(?:" + words + ")(?=\\s*[({])"), expected, suggestion);
+  /** Finds what only rules that a cluster has accepted before may contain. */
+  static List<RuleProblem> checkNewRules(RuleFolder folder) {
+    List<RuleProblem> problems = new ArrayList<>();
+    for (RuleFile file : folder.files()) {
+      String code = new RuleSourceText(file.text()).code();
+      ProblemLocator locator = new ProblemLocator(file);
+      ForbiddenConstructs.IN_NEW_RULES.forEach(each -> problems.addAll(each.findIn(code, locator)));
+    }
+    return problems;
   }
 
   private static void checkFile(RuleFile file, List<RuleProblem> problems) {
@@ -115,7 +62,7 @@ final class RuleLint {
                 null,
                 oneLine(imports.group().strip()),
                 "an import of `dev.drover.model`, `java.util`, `java.time.Instant` or `java.time.Duration`",
-                null));
+                hintForImport(imports)));
       }
     }
     body = blank(IMPORT, body);
@@ -132,18 +79,18 @@ final class RuleLint {
       }
     }
     body = blank(PACKAGE, body);
-    for (ForbiddenPattern forbidden : FORBIDDEN_PATTERNS) {
-      Matcher banned = forbidden.pattern().matcher(body);
-      while (banned.find()) {
-        problems.add(
-            locator.create(
-                banned.start(),
-                null,
-                oneLine(banned.group()),
-                forbidden.expected(),
-                forbidden.suggestion()));
-      }
+    for (Construct forbidden : ForbiddenConstructs.IN_ALL_RULES) {
+      problems.addAll(forbidden.findIn(body, locator));
     }
+  }
+
+  private static String hintForImport(Matcher statement) {
+    if (statement.group(1) != null) {
+      return "name the class in each call, as in `Math.max(a, b)`";
+    }
+    return statement.group(2).equals("accumulate")
+        ? "use a built-in function, such as `count`, `sum`, `min`, `max` or `collectList`"
+        : "rules match only Drover's facts, and those that you `declare`";
   }
 
   private static String blank(Pattern pattern, String text) {

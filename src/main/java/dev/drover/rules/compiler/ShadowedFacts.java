@@ -6,6 +6,7 @@ import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
+import dev.drover.rules.source.RuleNotice;
 import dev.drover.rules.source.RuleResources;
 import dev.drover.rules.source.RuleSourceText;
 import java.util.ArrayList;
@@ -34,23 +35,36 @@ public final class ShadowedFacts {
   private ShadowedFacts() {}
 
   /** Returns a message for each declared fact that has the name of a built-in one. */
-  public static List<String> describe(RuleFolder folder) {
+  public static List<RuleNotice> describe(RuleFolder folder) {
     Map<String, String> newNames = findNewNames(folder);
-    List<String> messages = new ArrayList<>();
+    List<RuleNotice> messages = new ArrayList<>();
     for (RuleFile file : folder.files()) {
       DeclaredFacts.declarations(file)
           .filter(found -> newNames.containsKey(found.group(1)))
           .forEach(
               found ->
                   messages.add(
-                      "%s:%d: `%s` is now also the name of a built-in type; your rules still use yours, which explanations call `%s`%nhint: rename your fact"
-                          .formatted(
-                              file.displayPath(),
-                              new RuleSourceText(file.text()).line(found.start(1)),
-                              found.group(1),
-                              newNames.get(found.group(1)))));
+                      new RuleNotice(
+                          file.displayPath(),
+                          new RuleSourceText(file.text()).line(found.start(1)),
+                          "`%s` is now also the name of a built-in type; your rules still use yours, which explanations call `%s`%nhint: rename your fact"
+                              .formatted(found.group(1), newNames.get(found.group(1))))));
     }
     return messages;
+  }
+
+  /** Returns the binary name of each declared fact, by its name in the declaration. */
+  public static Map<String, String> findClassNames(RuleFolder folder) {
+    Map<String, String> newNames = findNewNames(folder);
+    Map<String, String> classNames = new TreeMap<>();
+    folder.files().stream()
+        .flatMap(DeclaredFacts::declarations)
+        .map(found -> found.group(1))
+        .forEach(
+            name ->
+                classNames.put(
+                    name, RuleCompiler.DRL_PACKAGE + "." + newNames.getOrDefault(name, name)));
+    return classNames;
   }
 
   /** Returns the rules with distinct names of declared facts. Line numbers do not change. */

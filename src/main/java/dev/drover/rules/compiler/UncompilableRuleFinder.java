@@ -46,6 +46,17 @@ record UncompilableRuleFinder(RuleFolder folder, FactVocabulary vocabulary) {
       List<String> errors = compile(name, i + 1);
       if (!errors.isEmpty()) {
         String text = RuleConditions.textOf(conditions.get(i), file);
+        CompilerErrorExplanation known =
+            CompilerErrorExplanation.explain(
+                firstLine(errors), new CompilerErrorExplanation.Context(text, "", vocabulary));
+        if (known.suggestion() != null && text.contains(known.found() + "(")) {
+          return locator.create(
+              locator.findText(known.found(), conditions.get(i).getStartCharacter()),
+              rule.getName(),
+              known.found(),
+              known.expected(),
+              known.suggestion());
+        }
         return locator.create(
             conditions.get(i).getStartCharacter(),
             rule.getName(),

@@ -20,6 +20,25 @@ public record FactContract(String knownFrom, String insertedFor, String conclude
     INTERNAL
   }
 
+  /** Returns whether the rules of a stage can match the fact. */
+  public boolean isKnownIn(String stage) {
+    return stage.equals(StageNames.DIAGNOSE)
+        ? knownFrom.equals(stage)
+        : StageNames.moment(knownFrom) <= StageNames.moment(stage);
+  }
+
+  /** Returns whether the fact has an effect if a rule of a stage concludes it. */
+  public boolean canBeConcludedIn(String stage) {
+    if (StageNames.onlyReports(knownFrom) && !knownFrom.equals(stage)) {
+      return false;
+    }
+    return switch (kind()) {
+      case INPUT -> false;
+      case CONCLUSION -> StageNames.moment(stage) <= StageNames.moment(concludedUntil);
+      case INTERNAL -> StageNames.moment(stage) == StageNames.moment(knownFrom);
+    };
+  }
+
   /** Returns the kind. A conclusion that Drover also inserts counts as a conclusion. */
   public Kind kind() {
     if (!concludedUntil.isEmpty()) {

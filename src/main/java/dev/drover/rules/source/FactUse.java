@@ -17,6 +17,15 @@ public record FactUse(List<RuleDescription> concludedBy, List<RuleDescription> r
   /** Finds the rules that name a fact, by its name of today or its former one. */
   public static FactUse of(FactDescription fact, RuleCatalogue catalogue) {
     String names = fact.former().isEmpty() ? fact.name() : fact.name() + "|" + fact.former();
+    return find(names, catalogue);
+  }
+
+  /** Finds the rules that name a fact which they declare themselves. */
+  public static FactUse ofDeclared(String fact, RuleCatalogue catalogue) {
+    return find(Pattern.quote(fact), catalogue);
+  }
+
+  private static FactUse find(String names, RuleCatalogue catalogue) {
     Pattern name = Pattern.compile(names);
     Pattern use =
         Pattern.compile("(\\bnew\\s+)?(?<![\\w.$])(?:" + names + ")\\s*(\\.\\s*\\w+\\s*)?\\(");

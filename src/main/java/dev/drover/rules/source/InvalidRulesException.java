@@ -69,6 +69,10 @@ public final class InvalidRulesException extends RuntimeException {
       return new RuleProblem(file, 0, 0, null, found, expected, suggestion);
     }
 
+    public boolean hasPositionOf(RuleProblem other) {
+      return file.equals(other.file) && line == other.line && column == other.column;
+    }
+
     @Override
     public String toString() {
       StringBuilder text = new StringBuilder(file);
@@ -78,7 +82,13 @@ public final class InvalidRulesException extends RuntimeException {
       if (line > 0 && column > 0) {
         text.append(':').append(column);
       }
-      text.append(": found ").append(found instanceof Prose ? found : "`" + found + "`");
+      return text + ": " + describe();
+    }
+
+    /** Describes the mistake without its position. */
+    public String describe() {
+      StringBuilder text = new StringBuilder("found ");
+      text.append(found instanceof Prose ? found : "`" + found + "`");
       text.append(", expected ").append(expected);
       if (rule != null) {
         text.append(" in rule `").append(rule).append('`');

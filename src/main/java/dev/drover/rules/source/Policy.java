@@ -40,8 +40,13 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
    * @throws InvalidRulesException if a file in it cannot be read
    */
   public static Optional<Policy> read(Path folder) {
+    return read(folder, Map.of());
+  }
+
+  /** Like {@link #read(Path)}, with the texts that an editor has not saved yet. */
+  public static Optional<Policy> read(Path folder, Map<String, String> unsaved) {
     return PolicyManifest.read(folder.resolve(PolicyManifest.FILE_NAME))
-        .map(manifest -> new Policy(manifest, RuleFolder.readFiles(folder)));
+        .map(manifest -> new Policy(manifest, RuleFolder.readFiles(folder).withTexts(unsaved)));
   }
 
   /** Returns whether a path is the directory of a policy. */

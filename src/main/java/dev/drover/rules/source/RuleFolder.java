@@ -30,7 +30,8 @@ public record RuleFolder(Path path, List<RuleFile> files) {
 
   private static final String BYTE_ORDER_MARK = "\uFEFF";
   private static final Pattern STAGE_NAME = Pattern.compile("[1-9][0-9]?-[a-z]+");
-  static final String PATH_FORM = "`<number>-<word>/<concern>.drl`, such as `3-score/location.drl`";
+  public static final String PATH_FORM =
+      "`<number>-<word>/<concern>.drl`, such as `3-score/location.drl`";
 
   /**
    * Reads the rules that decide if a user names a directory. For a {@link Policy}, these include
@@ -39,9 +40,18 @@ public record RuleFolder(Path path, List<RuleFile> files) {
    * @throws InvalidRulesException if the directory or a file in it cannot be used
    */
   public static RuleFolder read(Path folder) {
+    return read(folder, Map.of());
+  }
+
+  /**
+   * Like {@link #read(Path)}, with the texts that an editor has not saved yet.
+   *
+   * @param unsaved texts that replace or add files, by their paths below the directory
+   */
+  public static RuleFolder read(Path folder, Map<String, String> unsaved) {
     SkippedRuleFiles.reject(folder);
     List<RuleProblem> problems = new ArrayList<>();
-    RuleFolder rules = read(folder, problems::add);
+    RuleFolder rules = read(folder, unsaved, problems::add);
     InvalidRulesException.throwIfAny(problems);
     return rules;
   }
@@ -53,13 +63,33 @@ public record RuleFolder(Path path, List<RuleFile> files) {
    * @throws InvalidRulesException if the directory or a file in it cannot be read
    */
   public static RuleFolder readAccepted(Path folder) {
-    return read(folder, tolerated -> {});
+    return readAccepted(folder, Map.of());
   }
 
-  private static RuleFolder read(Path folder, Consumer<RuleProblem> problems) {
-    return Policy.read(folder)
+  /** Like {@link #readAccepted(Path)}, with the texts that an editor has not saved yet. */
+  public static RuleFolder readAccepted(Path folder, Map<String, String> unsaved) {
+    return read(folder, unsaved, tolerated -> {});
+  }
+
+  private static RuleFolder read(
+      Path folder, Map<String, String> unsaved, Consumer<RuleProblem> problems) {
+    return Policy.read(folder, unsaved)
         .map(policy -> policy.extend(BuiltInRules.read(), problems))
-        .orElseGet(() -> EarlierCopy.complete(readWholeCopy(folder), BuiltInRules::read));
+        .orElseGet(
+            () ->
+                EarlierCopy.complete(readWholeCopy(folder).withTexts(unsaved), BuiltInRules::read));
+  }
+
+  /** Returns the directory with some files replaced or added, by their names. */
+  RuleFolder withTexts(Map<String, String> texts) {
+    if (texts.isEmpty()) {
+      return this;
+    }
+    List<RuleFile> all = new ArrayList<>(files);
+    all.removeIf(file -> texts.containsKey(file.name()));
+    texts.forEach((name, text) -> all.add(RuleFile.of(name, path.resolve(name).toString(), text)));
+    all.sort(RuleFile.BY_STAGE.thenComparing(RuleFile::name));
+    return new RuleFolder(path, List.copyOf(all));
   }
 
   /** Reads a directory without a manifest, which contains all rules, as it is written. */

@@ -28,6 +28,11 @@ public final class StageNames {
 
   private StageNames() {}
 
+  /** Returns the position of a stage. The first two run alternately, so they count as one. */
+  public static int moment(String stage) {
+    return Math.max(WITH_CHECKS.indexOf(FENCE), WITH_CHECKS.indexOf(stage));
+  }
+
   /** Whether the rules of a stage have no effect on a decision. */
   public static boolean onlyReports(String stage) {
     return stage.equals(VERIFY) || stage.equals(DIAGNOSE);

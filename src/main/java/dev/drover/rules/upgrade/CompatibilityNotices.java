@@ -9,6 +9,7 @@ import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.RetiredRules;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
+import dev.drover.rules.source.RuleNotice;
 import dev.drover.rules.source.RuleSourceText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,8 +29,8 @@ public final class CompatibilityNotices {
   private CompatibilityNotices() {}
 
   /** Returns a message for each alias that a file uses, and for each shadowed fact. */
-  public static List<String> describe(RuleFolder rules) {
-    List<String> notices = new ArrayList<>(ShadowedFacts.describe(rules));
+  public static List<RuleNotice> find(RuleFolder rules) {
+    List<RuleNotice> notices = new ArrayList<>(ShadowedFacts.describe(rules));
     for (RuleFile file : rules.files()) {
       if (RetiredRules.isAdded(file)) {
         continue;
@@ -42,8 +43,11 @@ public final class CompatibilityNotices {
         String hint = hints.remove(alias);
         if (hint != null) {
           notices.add(
-              "%s:%d: `%s` is an alias for rules of earlier releases%nhint: %s"
-                  .formatted(file.displayPath(), source.line(found.start()), alias, hint));
+              new RuleNotice(
+                  file.displayPath(),
+                  source.line(found.start()),
+                  "`%s` is an alias for rules of earlier releases%nhint: %s"
+                      .formatted(alias, hint)));
         }
       }
     }

@@ -20,6 +20,11 @@ public record TagFilter(String text, Expression expression) {
         Stream.concat(tags.stream(), tags.stream().map(tag -> tag.substring(1))).toList());
   }
 
+  /** Returns whether the expression selects tests that have no tags. */
+  public boolean matchesUntagged() {
+    return expression.evaluate(List.of());
+  }
+
   /** Parses an expression; empty if it is invalid. */
   public static Optional<TagFilter> parse(String text) {
     try {

@@ -3,6 +3,7 @@ package dev.drover.simulator.report;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.format.xml.XmlWriter;
 import dev.drover.model.Grouping;
+import dev.drover.rules.example.ExampleResult;
 import java.io.Writer;
 import java.time.Duration;
 import java.util.List;
@@ -22,12 +23,18 @@ public final class JUnitReport {
    * @param unreadableFiles the files without results, each with its problem
    */
   public static void write(
-      List<TestResult> results, Map<String, String> unreadableFiles, Writer out) {
+      List<TestResult> results,
+      List<ExampleResult> examples,
+      Map<String, String> unreadableFiles,
+      Writer out) {
     XmlWriter xml = new XmlWriter(out);
     JUnitReport report = new JUnitReport(xml);
     xml.writeDeclaration();
     xml.startElement(XmlElement.of("testsuites"));
     results.stream().collect(Grouping.by(TestResult::file)).forEach(report::writeSuite);
+    examples.stream()
+        .collect(Grouping.by(each -> each.example().file()))
+        .forEach(report::writeExamples);
     unreadableFiles.forEach(report::writeUnreadable);
     xml.endElement();
     xml.endDocument();
@@ -39,6 +46,28 @@ public final class JUnitReport {
         results.stream().map(TestResult::duration).reduce(Duration.ZERO, Duration::plus);
     startSuite(file, results.size(), failures, 0, duration);
     results.forEach(this::writeCase);
+    xml.endElement();
+  }
+
+  private void writeExamples(String file, List<ExampleResult> results) {
+    long failures = results.stream().filter(result -> !result.holds()).count();
+    Duration duration =
+        results.stream().map(ExampleResult::duration).reduce(Duration.ZERO, Duration::plus);
+    startSuite(file, results.size(), failures, 0, duration);
+    for (ExampleResult result : results) {
+      xml.startElement(
+          XmlElement.of("testcase")
+              .with("name", result.example().rule().name())
+              .with("classname", file)
+              .with("time", seconds(result.duration())));
+      if (!result.holds()) {
+        ExampleResult.Failure first = result.failures().get(0);
+        String message = "expected: " + first.expected() + ", found: " + first.found();
+        xml.writeTextElement(
+            XmlElement.of("failure").with("message", message), result.describeFailures());
+      }
+      xml.endElement();
+    }
     xml.endElement();
   }
 

@@ -1,10 +1,13 @@
 package dev.drover.simulator.report;
 
 import dev.drover.format.Prose;
+import dev.drover.rules.example.ExampleResult;
 import dev.drover.simulator.report.TestResult.Failure;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 
 /** Writes the results of tests as text for people. */
 public final class TestReport {
@@ -41,15 +44,30 @@ public final class TestReport {
   }
 
   /** Sums up the results in a line, such as {@code 2 of 30 scenarios fail (1.2 s)}. */
-  public static String summary(List<TestResult> results, int unreadableFiles, Duration duration) {
-    long failed = results.stream().filter(result -> !result.holds()).count();
-    String scenarios = Prose.count(results.size(), "scenario");
-    String outcome = failed == 0 ? scenarios + " passed" : failed + " of " + scenarios + " failed";
+  public static String summary(
+      List<TestResult> results,
+      List<ExampleResult> examples,
+      int unreadableFiles,
+      Duration duration) {
+    List<String> outcomes = new ArrayList<>();
+    if (!results.isEmpty() || examples.isEmpty()) {
+      outcomes.add(outcome(results, TestResult::holds, "scenario"));
+    }
+    if (!examples.isEmpty()) {
+      outcomes.add(outcome(examples, ExampleResult::holds, "rule example"));
+    }
+    String outcome = String.join(", ", outcomes);
     String unread =
         unreadableFiles == 0
             ? ""
             : ", " + Prose.count(unreadableFiles, "file") + " could not be read";
     return String.format(
         Locale.ROOT, "%s%s (%.1f s)", outcome, unread, duration.toMillis() / 1000.0);
+  }
+
+  private static <T> String outcome(List<T> results, Predicate<T> holds, String noun) {
+    long failed = results.stream().filter(holds.negate()).count();
+    String tests = Prose.count(results.size(), noun);
+    return failed == 0 ? tests + " passed" : failed + " of " + tests + " failed";
   }
 }

@@ -414,6 +414,9 @@
 - expectation: {in-order: [fence $1, $3 $2 on $4]}
   sentence: node {string} was fenced before {string} was {action} on {string}
   example: node "node1" was fenced before "web" was started on "node2"
+- expectation: {in-order: [$1, $2]}
+  sentence: "{past-action} before {past-action}"
+  example: '"db" was started before "web" was started'
 - expectation: {in-order: $1}
   sentence: "in this order: {actions}"
   example: 'in this order: fence node1, start db on node2, start web on node2'

@@ -38,7 +38,8 @@ class PolicyCommandTest {
     Path policy = temp.resolve("mine");
     run(0, "policy", "init", policy);
     assertThat(run(0, "test", "--rules", policy)).startsWith("3 scenarios passed");
-    assertThat(run(0, "test", "--strict", policy)).startsWith("3 scenarios passed");
+    assertThat(run(0, "test", "--strict", policy))
+        .startsWith("3 scenarios passed, 1 rule example passed");
     Path cluster = Files.writeString(temp.resolve("cluster.yaml"), CLUSTER);
     assertThat(run(0, "why", "--full", "--rules", policy, "web", cluster))
         .contains("fast-disk is true (policy/3-score/fast-disk.drl:6)");

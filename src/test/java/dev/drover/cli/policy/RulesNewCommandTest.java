@@ -36,6 +36,10 @@ class RulesNewCommandTest {
         run("simulate", "--strict", "--rules", folder.toString(), folder.toString()),
         out::toString);
     assertEquals(7, out.toString().split("expectations passed in in-", -1).length - 1);
+    assertEquals(
+        0, run("test", "--strict", "--rules", folder.toString(), folder.toString()), out::toString);
+    assertTrue(
+        out.toString().contains("7 scenarios passed, 7 rule examples passed"), out::toString);
   }
 
   @Test

@@ -20,8 +20,10 @@ class CompatibilityNoticesTest {
   private final StringWriter out = new StringWriter();
 
   private static List<String> notices(String text) {
-    return CompatibilityNotices.describe(
-        new StoredRules(Map.of("6-order/a.drl", text)).ruleFiles());
+    return CompatibilityNotices.find(new StoredRules(Map.of("6-order/a.drl", text)).ruleFiles())
+        .stream()
+        .map(Object::toString)
+        .toList();
   }
 
   private int run(String... arguments) {

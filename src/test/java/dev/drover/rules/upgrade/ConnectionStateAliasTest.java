@@ -75,7 +75,8 @@ class ConnectionStateAliasTest {
     RuleFolder rules = EarlierCopy.complete(new StoredRules(files).ruleFiles(), BuiltInRules::read);
 
     assertThat(rules.findFile("built-in/5-act/connection-states.drl")).isPresent();
-    assertThat(CompatibilityNotices.describe(rules))
+    assertThat(CompatibilityNotices.find(rules))
+        .map(Object::toString)
         .singleElement()
         .asString()
         .startsWith("5-act/own.drl:");

@@ -111,7 +111,8 @@ class EarlierCopyTest {
   @Test
   void copyOfTheFourthReleaseNeedsNoWarning() {
     assertThat(new SafetyRules(BUILT_IN).findGaps(copyOf("0.4.0"))).isEmpty();
-    assertThat(CompatibilityNotices.describe(RuleFolder.read(ReleasedRules.folder("0.4.0"))))
+    assertThat(CompatibilityNotices.find(RuleFolder.read(ReleasedRules.folder("0.4.0"))))
+        .map(Object::toString)
         .isEmpty();
   }
 

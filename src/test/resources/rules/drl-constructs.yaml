@@ -1,0 +1,178 @@
+# An example of each construct of DRL, for DrlConstructsTest. An entry gives one part of a file: `head` precedes the rule,
+# `attribute` follows its name, and `when` and `then` replace its usual parts. With `at`, Drover must reject the file at that
+# text, and its message must contain `says`. Otherwise Drover must accept it.
+
+# Definitions
+- {head: 'package dev.drover.policy;'}
+- {head: 'package com.example;', at: 'com.example', says: 'one package'}
+- {head: 'unit Cluster;', at: 'unit', says: 'the same facts'}
+- {head: 'import java.util.List;'}
+- {head: 'import static java.lang.Math.max;', at: 'java.lang', says: 'Math.max(a, b)'}
+- {head: 'import function java.lang.Math.max;', at: 'java.lang', says: 'Math.max(a, b)'}
+- {head: 'import accumulate dev.drover.model.Score best', at: 'accumulate', says: 'collectList'}
+- {head: 'global Integer limit;', at: 'global', says: 'x-limit'}
+- {head: 'function int twice(int x) { return 2 * x; }', at: 'function', says: 'TextOrder'}
+- {head: "query up(String n)\n  Online(node == n)\nend", at: 'query', says: '`declare` a fact'}
+- {head: 'dialect "mvel"', at: 'dialect', says: 'in Java'}
+- {head: "template header\nnode\nend template", at: 'template', says: '`x-`'}
+- {head: "declare Hot\n  node : String\nend"}
+- {head: "declare Hot\n  node : String @key\nend", at: '@key', says: 'all their fields'}
+- {head: "declare Hot\n  node : String @position(0)\nend", at: '@position', says: 'name their fields'}
+- {head: "declare Hot\n  node : String = \"a\"\nend", at: '=', says: 'to the constructor'}
+- {head: "declare Hot\n  @role(event)\n  node : String\nend", at: '@role', says: 'TrueSince'}
+- {head: "declare Hot\n  @expires(1h)\n  node : String\nend", at: '@expires', says: 'TrueSince'}
+- {head: "declare Hot\n  @propertyReactive\n  node : String\nend", at: '@propertyReactive', says: 'never change'}
+- {head: "declare Hot extends Online\n  degrees : int\nend", at: 'extends', says: 'repeat the fields'}
+- {head: "declare Hot\n  nodes : java.util.List\nend", at: 'java.util.List', says: 'each element'}
+- {head: "declare Online\n  @role(event)\nend", at: '@role', says: 'TrueSince'}
+- {head: "declare enum Tier\n  GOLD, SILVER;\nend", at: 'declare enum', says: '`String`'}
+- {head: "declare trait Hot\n  node : String\nend", at: 'declare trait', says: 'join'}
+- {head: "declare window Recent\n  Online() over window:length(3)\nend", at: 'declare window', says: 'PastMove'}
+- {head: "declare entry-point Sensors\nend", at: 'declare entry-point', says: 'PastMove'}
+- {head: 'declare Hot node : String end', at: 'declare', says: 'lines of their own'}
+# Attributes
+- {attribute: 'salience 10', at: 'salience', says: '`not`'}
+- {attribute: 'salience($n.length())', at: 'salience', says: '`not`'}
+- {attribute: 'no-loop', at: 'no-loop', says: 'fires once'}
+- {attribute: 'lock-on-active true', at: 'lock-on-active', says: 'fires once'}
+- {attribute: 'agenda-group "a"', at: 'agenda-group', says: 'the directory'}
+- {attribute: 'activation-group "a"', at: 'activation-group', says: 'exclude each other'}
+- {attribute: 'ruleflow-group "a"', at: 'ruleflow-group', says: 'the directory'}
+- {attribute: 'auto-focus true', at: 'auto-focus', says: 'the directory'}
+- {attribute: 'enabled false', at: 'enabled false', says: '`disable`'}
+- {attribute: 'enabled(1 > 2)'}
+- {attribute: 'date-effective "01-Jan-2030"', at: 'date-effective', says: 'CurrentTime'}
+- {attribute: 'date-expires "01-Jan-2030"', at: 'date-expires', says: 'CurrentTime'}
+- {attribute: 'calendars "weekdays"', at: 'calendars', says: 'weekday'}
+- {attribute: 'timer (cron: 0 0 22 * * ?)', at: 'timer', says: 'CurrentTime(hour'}
+- {attribute: 'timer (int: 30s 5m)', at: 'timer', says: 'CurrentTime(hour'}
+- {attribute: 'duration (1000)', at: 'duration', says: 'TrueSince'}
+- {attribute: 'duration 1000', at: 'duration', says: 'TrueSince'}
+- {attribute: 'dialect "java"', at: 'dialect', says: 'in Java'}
+- {attribute: 'extends "Other"', at: 'extends', says: 'repeat the conditions'}
+- {attribute: '@author("me")'}
+- {attribute: '@Propagation(IMMEDIATE)', at: '@Propagation', says: 'order of rules'}
+- {attribute: '@Direct'}
+- {attribute: '@All'}
+# Patterns and their expressions
+- {when: '', then: 'insertLogical(Standby.of("a"));'}
+- {when: '$o : Online() Online(this != $o, $n : node)'}
+- {when: 'Online($n : node) Object()'}
+- {when: 'Online($n := node) Active($n := node)', at: ':=', says: 'node == $n'}
+- {when: 'Online($n : node) Active("web", $n;)', at: 'Active', says: 'resource == "web"'}
+- {when: 'Online($n;)', at: 'Online', says: '$n : node'}
+- {when: 'Online(n : node)', then: 'insertLogical(Standby.of(n));'}
+- {when: 'dev.drover.model.fact.Online($n : node)'}
+- {when: 'Online($n : node, node == "a" || == "b")'}
+- {when: 'Online($n : node) CurrentTime(seconds > 1 && < 9)'}
+- {when: 'Online($n : node) CurrentTime(seconds ((> 1 && < 9) || (> 20 && < 30)))'}
+- {when: 'Online($n : node, node in ("a", "b"))'}
+- {when: 'Online($n : node, node not in ("a", "b"))'}
+- {when: 'Online($n : node, node notin ("a", "b"))', at: 'notin', says: '`not in`'}
+- {when: 'Online($n : node, node matches "a.*")'}
+- {when: 'Online($n : node, node not matches "a.*")'}
+- {when: 'Online($n : node, node contains "a")'}
+- {when: 'Online($n : node, node not contains "a")'}
+- {when: 'Online($n : node, node excludes "a")'}
+- {when: 'Online($n : node, node soundslike "a")'}
+- {when: 'Online($n : node, node str[startsWith] "a")'}
+- {when: 'Online($n : node, node str[length] 3)', at: 'str[length]', says: 'length()'}
+- {when: 'Resource($k : options.keySet()) Online($n : node, node memberOf $k)'}
+- {when: 'Resource($k : options.keySet()) Online($n : node, node not memberOf $k)'}
+- {when: 'Resource($n : id, options["x-a"] == "b")'}
+- {when: 'Resource($n : id, options!.size() > 0)'}
+- {when: 'RecordedResult($r : resource) ClassifiedResult(result.(resource == $r, node == "a"))', then: 'insertLogical(Standby.of($r));'}
+- {when: 'Online($n : node) Object(this#Online.node == $n)'}
+- {when: 'Online($n : node) Object(this instanceof Online)'}
+- {when: 'Online($n : node) Object(this isA Online)', at: 'isA', says: 'no traits'}
+- {when: 'Online($n : node) CurrentTime(seconds > "01-Jan-2030")', at: '"01-Jan-2030"', says: 'seconds since 1970'}
+- {when: 'Online($n : node) CurrentTime(seconds > 10B)'}
+- {when: 'Online($n : node) CurrentTime(seconds > 10I)'}
+- {when: 'Online($n : node) CurrentTime(seconds > 1h30m)', at: '1h30m', says: '30 * 60'}
+- {when: 'Online($n : node) CurrentTime((seconds & 1) == 0, seconds >> 2 > 1, seconds % 2 == 0)'}
+- {when: 'Online($n : node, (node == "a" ? 1 : 2) == 1)', at: '?', says: '(a && b)'}
+- {when: 'Online($n : node, node == ["a", "b"])', at: '[', says: 'field in ('}
+- {when: 'Online($n : node) @watch(node)', at: '@watch', says: 'never change'}
+- {when: 'Online($n : node) @watch(!*)'}
+- {when: 'Online($n : node, eval(node.isEmpty()))', at: 'eval', says: 'into the pattern'}
+- {when: 'Online($n : node) eval($n.isEmpty())', at: 'eval', says: 'into the pattern'}
+- {when: 'Online($n : getNode())', at: 'getNode', says: '`node()`'}
+- {when: 'Online($n : node, getNode() == "a")', at: 'getNode', says: '`node()`'}
+- {when: '$o : Online($n : node) Active(node == $o.getNode())', at: 'getNode', says: '`node()`'}
+# OOPath
+- {when: '$r : /Resource[ has("x-tier") ] Online($n : node)', at: '/Resource', says: '`$r : Resource(has("x-tier"))`'}
+- {when: '/Online[ $n : node ]', at: '/Online', says: '`Online($n : node)`'}
+- {when: '/nodes[ $n : node ]', at: '/nodes', says: 'for each step'}
+- {when: 'Online($n : node) not /Active[ node == $n ]', at: '/Active', says: '`Active(node == $n)`'}
+- {when: 'Online($n : node) ClassifiedResult(/result[ node == $n ])'}
+- {when: 'Online($n : node) ClassifiedResult($r : /result)'}
+- {when: 'Online($n : node) ClassifiedResult(?/result[ node == $n ])'}
+- {when: 'Online($n : node) ClassifiedResult(/result#RecordedResult[ node == ../node ])'}
+# Conditional elements
+- {when: 'Online($n : node) and Active(node == $n)'}
+- {when: '(and Online($n : node) Active(node == $n))'}
+- {when: 'Online($n : node) or Active($n : node)'}
+- {when: '(or Online($n : node) Active($n : node))'}
+- {when: 'Online($n : node) $x : (Active(node == $n) or Active(resource == $n))'}
+- {when: 'Online($n : node) not Active(node == $n) exists Resource()'}
+- {when: 'Online($n : node) not (Active(node == $n, $r : resource) and Resource(id == $r))'}
+- {when: 'Online($n : node) forall(Active(node == $n, $r : resource) Resource(id == $r))'}
+- {when: 'Online($n : node) forall(Active(node == $n))'}
+- {when: 'Resource($k : options.keySet()) $n : String() from $k'}
+- {when: 'Online($n : node) from entry-point "Sensors"', at: 'from entry-point', says: 'node attributes'}
+- {when: 'Online($n : node) from window Recent', at: 'from window', says: 'PastMove'}
+- {when: 'Online($n : node) over window:time(10m)', at: 'over window', says: 'PastMove'}
+- {when: 'Online($n : node) over window:length(3)', at: 'over window', says: 'PastMove'}
+- {head: 'import java.util.List;', when: 'Online($n : node) List(size > 1) from collect(Active(node == $n))'}
+- {when: 'Online($n : node) accumulate(Active(node == $n, $r : resource); $c : count($r); $c > 1)'}
+- {when: 'Online($n : node) acc(Active(node == $n); $c : count(); $c > 1)'}
+- {when: 'Online($n : node) accumulate(CurrentTime($s : seconds); $a : min($s), $b : max($s), $c : average($s), $d : sum($s))'}
+- {when: 'Online($n : node) accumulate(CurrentTime($s : seconds); $a : collectList($s), $b : collectSet($s))'}
+- {when: 'Online($n : node) accumulate(CurrentTime($s : seconds); $a : variance($s), $b : standardDeviation($s))'}
+- {when: 'Online($n : node) Number(intValue > 1) from accumulate(Active(node == $n, $r : resource), count($r))'}
+- {when: 'Online($n : node) Number() from accumulate(Active(), init(int c = 0;), action(c++;), reverse(c--;), result(c))',
+   at: 'init', says: 'count($r)'}
+- {when: 'groupby(Active($a : node); $n : $a; $c : count(); $c > 1)'}
+- {when: 'Online($n : node) ?up($n;)', at: '?up', says: '`declare`'}
+- {when: 'Online($n : node) up($n;)', at: 'up', says: '`declare`'}
+- {when: '$a : Active() Online($n : node, this after[0s, 5m] $a)', at: 'after', says: 'time > $other'}
+- {when: '$a : Active() Online($n : node, this before $a)', at: 'before', says: 'time > $other'}
+- {when: '$a : Active() Online($n : node, this coincides $a)', at: 'coincides', says: 'time > $other'}
+- {when: '$a : Active() Online($n : node, this during $a)', at: 'during', says: 'time > $other'}
+- {when: '$a : Active() Online($n : node, this not overlappedby $a)', at: 'overlappedby', says: 'time > $other'}
+- {when: 'CurrentTime($t : seconds) LastFencing($n : node, time before[5m] $t)', at: 'before', says: 'time > $other'}
+# Conclusions
+- {when: 'Online($n : node) do[first] Active(node == $n)', then: "then[first]\ninsertLogical(Standby.of($n));"}
+- {when: 'Online($n : node) if (node == "a") do[first] Active()', then: "then[first]\ninsertLogical(Standby.of($n));"}
+- {when: 'Online($n : node) if (node == "a") break[first] Active()', then: "then[first]\ninsertLogical(Standby.of($n));"}
+- {when: 'Online($n : node) do[missing]', at: 'do[missing]', says: 'missing'}
+- {then: 'insert(Standby.of($n));', at: 'insert', says: 'use `insertLogical`'}
+- {when: '$o : Online()', then: 'modify($o) { setNode("a") }', at: 'modify', says: '`replace`'}
+- {when: '$o : Online()', then: 'update($o);', at: 'update', says: '`replace`'}
+- {when: '$o : Online()', then: 'delete($o);', at: 'delete', says: '`disable`'}
+- {when: '$o : Online()', then: 'retract($o);', at: 'retract', says: '`disable`'}
+- {when: '$o : Online()', then: '$o.setNode("a");', at: 'setNode', says: 'never change'}
+- {when: '$o : Online()', then: 'with($o) { node = "a" }', at: 'with', says: 'to the constructor'}
+- {when: '$o : Online()', then: 'don($o, Standby.class);', at: 'don', says: 'no traits'}
+- {when: '$o : Online()', then: 'insertLogical(Standby.of($o.getNode()));', at: 'getNode', says: '`node()`'}
+- {when: '$o : Online()', then: 'insertLogical(Standby.of($o.node));', at: 'node', says: '`node()`'}
+- {when: '$r : Resource()', then: 'insertLogical(Standby.of("a" + $r.isRemoved()));', at: 'isRemoved', says: '`removed()`'}
+- {then: 'insertLogical(new Standby($n));', at: 'new Standby', says: 'use `Standby.of('}
+- {then: 'insertLogical(new Standby());', at: 'new Standby', says: 'use `Standby.of('}
+- {then: 'insertLogical(new Colocation($n, $n, Score.MINUS_INFINITY));', at: 'new Colocation', says: 'use `Colocation.of('}
+- {then: 'insertLogical(new Precedes($n, "start", $n, "start"));', at: 'new Precedes', says: 'use `Precedes.always('}
+- {then: 'insertLogical(Colocation.of($n, $n, Score.MINUS_INFINITY));', at: 'of', says: 'of(String id, String dependent'}
+- {then: 'insertLogical(Online.of($n));', at: 'of', says: 'new Online(String node)'}
+- {then: 'insertLogical(new ScoreOnNode($n, $n, 100, "a"));', at: 'new ScoreOnNode', says: 'new Score(100)'}
+- {then: 'insertLogical(Standby.of($n), "value");'}
+- {then: 'insertAsync(Standby.of($n));', at: 'insertAsync', says: 'use `insertLogical`'}
+- {then: 'if ($n.isEmpty()) { insertLogical(Standby.of($n)); }'}
+- {then: 'for (int i = 0; i < 2; i++) { insertLogical(Standby.of($n)); }', at: 'for', says: 'replace the loop'}
+- {then: 'System.out.println($n);', at: 'System', says: 'drover why'}
+- {then: 'drools.halt();', at: 'drools', says: 'only `insertLogical`'}
+- {then: 'kcontext.getKieRuntime().getAgenda().getAgendaGroup("a").setFocus();', at: 'kcontext', says: 'only `insertLogical`'}
+- {then: 'channels["alerts"].send($n);', at: 'channels', says: 'ClusterProblem'}
+- {then: 'entryPoints["Sensors"].insert($n);', at: 'entryPoints', says: 'use `insertLogical`'}
+- {then: 'insertLogical(new ScoreOnNode($n, $n, new Score((int) (9 * Math.random())), "a"));',
+   at: 'Math.random', says: 'the same decision'}
+- {head: 'import java.time.Instant;', then: 'Instant.now();', at: 'Instant.now', says: 'CurrentTime'}
