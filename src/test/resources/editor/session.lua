@@ -52,8 +52,12 @@ session = coroutine.create(function()
   end)
 
   vim.api.nvim_input(":write<CR>o  not Unmanaged(resource == $r)<Esc>:write<CR>^wgd")
+  wait_for("the list of rules", function()
+    return vim.bo.buftype == "quickfix"
+  end)
+  vim.api.nvim_input("<CR>")
   report("definition", function()
-    return not vim.api.nvim_buf_get_name(0):find("fast-disk", 1, true) and current_line_with('rule "')
+    return vim.bo.buftype == "" and current_line_with('rule "')
   end)
   vim.cmd("qall!")
 end)

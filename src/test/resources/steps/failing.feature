@@ -52,7 +52,7 @@ Feature: Every check can fail
     # found: start disk on ash is missing
     And "web" was started on "ash" before "disk" was started there
     # found: start disk is missing
-    And "web" was started before "disk" was started
+    And "web" was started on "ash" before "disk" was started
     # found: start mail on elm is missing
     And "web" was started on "ash" before "mail" was started on "elm"
     # found: start disk is missing

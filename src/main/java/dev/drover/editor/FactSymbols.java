@@ -135,12 +135,15 @@ final class FactSymbols {
     return findFacts(contract -> contract.canBeConcludedIn(stage));
   }
 
-  /** Returns the facts that the rules declare, and then the selected built-in ones. */
+  /**
+   * Returns the facts that the rules declare, and then the selected built-in ones, internal last.
+   */
   private Stream<Class<?>> findFacts(Predicate<FactContract> isSelected) {
     return Stream.concat(
             vocabulary.typeNames().stream().filter(vocabulary::isDeclared),
             catalogue.facts().stream()
                 .filter(fact -> isSelected.test(fact.contract()))
+                .sorted(Comparator.comparing(fact -> fact.contract().kind()))
                 .map(FactDescription::name))
         .flatMap(name -> findType(name).stream());
   }

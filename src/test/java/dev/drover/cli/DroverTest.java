@@ -123,7 +123,7 @@ class DroverTest {
       delimiter = '|',
       value = {
         "ruls | unknown command `ruls` | did you mean `rules`? | drover",
-        "verify | unknown command `verify` | did you mean `drover cluster verify`? | drover",
+        "verify | unknown command `verify` | did you mean `drover cluster verify` or `drover stonith level verify`? | drover",
         "cluster verfy | unknown command `verfy` | did you mean `verify`? | drover cluster",
         "status --ful=1 | unknown option `--ful` | did you mean `--full`? | drover status",
         "help now | unknown subcommand 'now'. | | drover",

@@ -64,7 +64,8 @@ class DrlConstructsTest {
 
   @Test
   void errorWithoutPositionIsReportedAtItsRule() throws IOException {
-    Path file = writeAmongValidRules("CurrentTime(t : seconds) LastFencing($n : node, time before t)");
+    Path file =
+        writeAmongValidRules("CurrentTime(t : seconds) LastFencing($n : node, time before t)");
 
     assertThat(findProblems())
         .isNotEmpty()
