@@ -32,6 +32,8 @@ final class RulesLspCommand implements Callable<Integer> {
       throw new UsageException(
           "`--rules` cannot be used with `lsp`\nhint: omit it; the path of each file tells its policy");
     }
+    // LSP4J logs invalid messages, by default with a stack trace.
+    System.setProperty("java.util.logging.SimpleFormatter.format", "warning: %5$s%n");
     PrintStream messages = System.out;
     // Drools can print there, which would corrupt the protocol.
     System.setOut(System.err);
