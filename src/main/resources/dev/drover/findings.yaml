@@ -30,11 +30,11 @@ Split brain:
       Fencing is disabled, and a service is marked as safe to run twice, but the
       cluster has a witness or a third member. The mark works only in a pair.
   quorum-ignored:
-    severity: [danger]
+    severity: [danger, warning]
     see: docs/two-members.md
     text: |-
       `no-quorum-policy` is `ignore`, so a node that is cut off keeps its
-      services, while the other nodes take them over. A pair does not need this
+      services, while the other nodes take them over. A pair does not follow this
       setting.
   startup-fencing-disabled:
     severity: [danger]

@@ -16,7 +16,8 @@ public final class DurationParser {
   /** Longer durations in milliseconds are reduced to this one, which is about 50 days. */
   static final long MAXIMUM_MILLIS = 4_294_967_295L;
 
-  private static final Duration MAXIMUM = Duration.ofMillis(MAXIMUM_MILLIS);
+  /** The same as a duration. */
+public static final Duration MAXIMUM = Duration.ofMillis(MAXIMUM_MILLIS);
   private static final OptionalLong ZERO = OptionalLong.of(0);
 
   /** Any text may follow the unit, as in Pacemaker: {@code 10sec} begins with {@code 10s}. */

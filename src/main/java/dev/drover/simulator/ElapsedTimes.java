@@ -1,5 +1,6 @@
 package dev.drover.simulator;
 
+import dev.drover.model.ElapsedTime;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.scenario.Expectation;
 import java.time.Duration;
@@ -37,24 +38,13 @@ public final class ElapsedTimes {
                 lines.add(
                     "  %s to %s  %s"
                         .formatted(
-                            format(step.startTime(), action.startTime()),
-                            format(step.startTime(), action.endTime()),
+                            ElapsedTime.format(step.startTime(), action.startTime()),
+                            ElapsedTime.format(step.startTime(), action.endTime()),
                             PerformedActionLog.describe(action))));
     if (actions.size() > MAX_ACTIONS) {
       lines.add("  and " + (actions.size() - MAX_ACTIONS) + " more");
     }
     lines.add("");
     return lines;
-  }
-
-  /** Returns the hours, minutes and seconds since a start. */
-  public static String format(Instant start, Instant time) {
-    Duration elapsed = Duration.between(start, time);
-    return String.format(
-        Locale.ROOT,
-        "%d:%02d:%02d",
-        elapsed.toHours(),
-        elapsed.toMinutesPart(),
-        elapsed.toSecondsPart());
   }
 }

@@ -1,5 +1,8 @@
 package dev.drover.simulator;
 
+import dev.drover.model.plan.Decision;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.fact.ClusterProblem;
@@ -93,6 +96,11 @@ public final class WaitingPairExplanation implements DecisionExplanation {
   @Override
   public Optional<String> explainAction(Action action) {
     return byRules.explainAction(action);
+  }
+
+  @Override
+  public DecisionExplanation inPlainWords(@Nullable Instant start, List<Decision> earlier) {
+    return new WaitingPairExplanation(byRules.inPlainWords(start, earlier), assessment, obstacle);
   }
 
   private StoppedResource withWait(StoppedResource stopped) {

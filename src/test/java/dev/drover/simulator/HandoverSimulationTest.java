@@ -101,7 +101,7 @@ class HandoverSimulationTest {
   @EnumSource
   void handoverIsNotGivenAsTheReasonForLeaving(Form form) throws InputException {
     Scenario scenario = scenario(form.file(5, 2), "standby: a");
-    String timeline = TextTimeline.of(scenario, ScenarioSimulator.run(PLANNER, scenario));
+    String timeline = TextTimeline.of(scenario, ScenarioSimulator.run(PLANNER, scenario), true);
     assertThat(timeline.lines())
         .filteredOn(line -> line.contains("stop signer") || line.contains("demote signer"))
         .isNotEmpty()
@@ -111,7 +111,7 @@ class HandoverSimulationTest {
   @Test
   void timelineShowsEachWaitOnce() throws InputException {
     Scenario scenario = scenario(PAIR, "loses-power: a");
-    String timeline = TextTimeline.of(scenario, ScenarioSimulator.run(PLANNER, scenario));
+    String timeline = TextTimeline.of(scenario, ScenarioSimulator.run(PLANNER, scenario), true);
     assertThat(timeline.substring(timeline.indexOf("a loses power")).replaceAll(" +", " "))
         .containsOnlyOnce("signer waits")
         .containsSubsequence(

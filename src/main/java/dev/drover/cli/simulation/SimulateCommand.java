@@ -121,8 +121,11 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
   @Option(
       names = "--timeline",
       description =
-          "Show a scenario as a short timeline with reasons and downtimes. This is the default on a terminal, where --output-as=text shows the full report.")
+          "Show a scenario or a cluster file as a short timeline with reasons and downtimes. This is the default on a terminal, where --output-as=text shows the full report.")
   private boolean timeline;
+
+@Option(names = "--show-startup", description = "Show the timeline with each action of an uneventful start-up, which otherwise takes one line.")
+private boolean showsStartup;
 
   @Option(
       names = {"-t", "--set-datetime"},
@@ -249,9 +252,7 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
     if (outputFolder != null) {
       rejectOptions("--output-dir", SAVE_OPTIONS);
     }
-    if (timeline) {
-      rejectOptions("--timeline", REPORT_OPTIONS);
-    }
+    if (timeline || showsStartup) { rejectOptions(timeline ? "--timeline" : "--show-startup", REPORT_OPTIONS); }
     if (outputFormat == SimulationFormat.HTML) {
       rejectOptions("--output-as=html", Set.of("--run"));
     }
@@ -288,7 +289,7 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
     }
     Path path = paths.isEmpty() ? null : paths.get(0);
     String option = at == null ? String.valueOf(path) : "--at";
-    rejectOptions(option, Set.of("--profile", "--output-dir", "--scenario", "--timeline"));
+    rejectOptions(option, Set.of("--profile", "--output-dir", "--scenario", "--timeline", "--show-startup"));
     if (scenarioFile != null) {
       Stream.of(CLUSTER_OPTIONS, SAVE_OPTIONS, Set.of("--set-datetime", "--output-as", "--explain"))
           .forEach(options -> rejectOptions("--save-scenario", options));
@@ -317,7 +318,7 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
   private SimulationRunner createRunner(Supplier<Scheduler> scheduler) {
     boolean isOnTerminal =
         outputFolder == null && spec.commandLine().getOut() instanceof TerminalWriter;
-    boolean asTimeline = timeline || (isOnTerminal && givenOptions(REPORT_OPTIONS).isEmpty());
+    boolean asTimeline = timeline || showsStartup || (isOnTerminal && givenOptions(REPORT_OPTIONS).isEmpty());
     return new SimulationRunner(
         scheduler,
         rulesFolder,
@@ -325,7 +326,7 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
         injectionOptions,
         fixedTime,
         new SimulationRunner.OutputOptions(
-            !planOnly, showScores, explain, asTimeline, outputFormat, isStrict));
+            !planOnly, showScores, explain, asTimeline, showsStartup, outputFormat, isStrict));
   }
 
   private int simulate(List<Path> files, Supplier<Scheduler> scheduler, UnpackedArchives archives)
@@ -382,7 +383,7 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
       print(result, archives::withArchiveNames);
       if (result.simulatedDecision() == null) {
         warnAboutIgnoredOptions(file);
-      } else if (timeline) {
+      } else if (timeline && !result.isShortReport()) {
         String warning = "`%s` is not a scenario, so `--timeline` has no effect".formatted(file);
         Diagnostics.warning(spec.commandLine().getErr(), warning);
       }

@@ -1,5 +1,8 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.model.plan.DecisionExplanation;
+import dev.drover.simulator.page.TextDecision;
+import dev.drover.simulator.page.ScenarioNarrator;
 import dev.drover.change.FileStore;
 import dev.drover.cli.common.HistoryReport;
 import dev.drover.cli.common.SimulationInput;
@@ -51,8 +54,7 @@ final class SimulationRunner {
       boolean carryOut,
       boolean showScores,
       boolean explain,
-      boolean timeline,
-      SimulationFormat format,
+      boolean timeline, boolean showsStartup, SimulationFormat format,
       boolean isStrict) {}
 
   /**
@@ -65,6 +67,7 @@ final class SimulationRunner {
    * @param simulatedDecision the decision about a cluster and its outcome; null for a scenario
    * @param warnings a line or more for each part of the input that has no effect
    * @param clusterWarnings what the rules warn of, in a scenario after its first step
+   * @param isShortReport whether the decision about a cluster is shown like a timeline
    */
   record Result(
       String text,
@@ -72,7 +75,10 @@ final class SimulationRunner {
       boolean expectationsHold,
       @Nullable SimulatedDecision simulatedDecision,
       List<String> warnings,
-      List<String> clusterWarnings) {}
+      List<String> clusterWarnings, boolean isShortReport) {
+Result(String text, Supplier<String> stoppedResources, boolean expectationsHold, @Nullable SimulatedDecision simulatedDecision, List<String> warnings, List<String> clusterWarnings) {
+this(text, stoppedResources, expectationsHold, simulatedDecision, warnings, clusterWarnings, false); }
+}
 
   private final Supplier<Scheduler> schedulerSupplier;
   private final @Nullable Path rulesFolder;
@@ -211,8 +217,14 @@ final class SimulationRunner {
     SimulatedDecision simulated = Objects.requireNonNull(result.simulatedDecision);
     PairObstacle.ignoredBy(simulated.decision(), simulated.state())
         .ifPresent(obstacle -> warnings.add(file + ": " + obstacle.caveat()));
-    return result;
-  }
+boolean isShort = outputOptions.timeline && isText() && !input.isCib() && outputOptions.carryOut && !outputOptions.showScores;
+return isShort ? shorten(result, simulated) : result; }
+
+/** Replaces the report in Pacemaker's layout by the actions and their reasons. */
+private static Result shorten(Result full, SimulatedDecision simulated) {
+ DecisionExplanation after = Objects.requireNonNull(simulated.decisionAfter()).explanation().inPlainWords(null, List.of());
+ return new Result(TextDecision.of(simulated), () -> StoppedResourceReport.of(after.stoppedResources()), true, simulated, full.warnings, full.clusterWarnings, true);
+}
 
   private Result simulateState(
       String name,
@@ -333,12 +345,12 @@ final class SimulationRunner {
         switch (outputOptions.format) {
           case TEXT ->
               outputOptions.timeline
-                  ? TextTimeline.of(scenario, steps)
+                  ? TextTimeline.of(scenario, steps, outputOptions.showsStartup)
                   : ScenarioReport.of(scenario.name(), steps, outputOptions.explain);
           case JSON -> ScenarioJson.of(scenario, steps);
           case HTML -> SimulationPage.of(scenario, steps, createPageSource(file, input));
         },
-        () -> isText() ? describeStoppedResources(steps.get(steps.size() - 1)) : "",
+        () -> isText() ? describeStoppedResources(scenario, steps) : "",
         steps.stream().allMatch(StepReport::holds),
         null,
         warnings,
@@ -348,8 +360,10 @@ final class SimulationRunner {
             .toList());
   }
 
-  /** Returns why resources do not run at the end of a step, as each partition sees it. */
-  private static String describeStoppedResources(StepReport step) {
+  /** Returns why resources do not run at the end of a scenario, as each partition sees it. */
+private String describeStoppedResources(Scenario scenario, List<StepReport> steps) {
+StepReport step = steps.get(steps.size() - 1);
+if (outputOptions.timeline) { return new ScenarioNarrator(scenario, steps).describeStoppedResources(step); }
     return StoppedResourceReport.of(
         step.views().stream()
             .flatMap(view -> view.decision().explanation().stoppedResources().stream())

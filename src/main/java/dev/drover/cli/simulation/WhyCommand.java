@@ -1,5 +1,8 @@
 package dev.drover.cli.simulation;
 
+import java.util.ArrayList;
+import dev.drover.simulator.StepReport;
+import dev.drover.simulator.page.ScenarioNarrator;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.HistoryReport;
@@ -100,7 +103,7 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
 
   @Option(
       names = "--full",
-      description = "Also show the last moves, the scores and the tree of rules; implied by JSON.")
+      description = "Also show the last moves, the scores, the tree of rules, and the downtimes of a scenario; implied by JSON.")
   private boolean isFull;
 
   @Mixin private ScenarioSelection selection = new ScenarioSelection();
@@ -190,8 +193,7 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
     SubjectExplanation explanation =
         DecisionTimeLimit.decideOffline(
             () ->
-                explanationOf(
-                    loaded.scheduler().decide(loaded.recording().state(), loaded.time())));
+                explanationOf(forOutput(loaded.scheduler().decide(loaded.recording().state(), loaded.time()), List.of())));
     if (output.isJson()) {
       print(
           JsonObjectWriter.toJsonWithInlineLists(
@@ -251,16 +253,7 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
     StatePositionFinder positions =
         reference -> unpacked.find(reference).map(archives::withArchiveNames);
     if (simulationInput instanceof SimulationInput.ScenarioInput scenario) {
-      List<PartitionView> views = simulate(scheduler, scenario.scenario());
-      for (PartitionView view : views) {
-        if (views.size() > 1) {
-          print(
-              "As %s see%s it:"
-                  .formatted(
-                      String.join(" and ", view.members()), view.members().size() == 1 ? "s" : ""));
-        }
-        print(view.decision(), positions);
-      }
+      explain(scenario.scenario(), simulate(scheduler, scenario.scenario()), positions);
     } else if (stepNumber != null) {
       throw new ParameterException(
           spec.commandLine(),
@@ -272,26 +265,39 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
     return ExitCode.OK.number();
   }
 
-  /**
+  /** Explains the end of some steps, as each partition sees it. */
+private void explain(Scenario scenario, List<StepReport> steps, StatePositionFinder positions) {
+ ScenarioNarrator narrator = new ScenarioNarrator(scenario, steps);
+ List<PartitionView> views = steps.get(steps.size() - 1).views();
+ for (PartitionView view : views) {
+  if (views.size() > 1) { print(ScenarioNarrator.introduceView(view.members()) + ":"); }
+  print(output.isJson() ? view.decision() : narrator.inPlainWords(view.decision()), positions);
+ }
+ if (form() == ReportForm.TEXT) { print("\nDowntime: " + ScenarioNarrator.describeDowntime(steps)); }
+}
+
+private Decision forOutput(Decision decision, List<Decision> earlier) {
+ return output.isJson() ? decision : decision.withExplanation(decision.explanation().inPlainWords(null, earlier));
+}
+
+/**
    * Returns the decision to explain. If nothing is known to have run, as with a cluster file, it is
    * the one after everything has started.
    */
-  private static Decision decide(Scheduler scheduler, ClusterState state) {
+  private Decision decide(Scheduler scheduler, ClusterState state) {
     Instant now = SimulationRunner.decisionTime(state, null);
     Decision decision = scheduler.decide(state, now);
     boolean hasHistory =
         state.status().nodes().stream().anyMatch(node -> !node.history().isEmpty());
-    if (hasHistory) {
-      return decision;
+    if (hasHistory) { return forOutput(decision, List.of());
     }
     ClusterState ready = HandoverPreview.afterWaits(state, decision);
     Decision starts = ready.equals(state) ? decision : scheduler.decide(ready, now);
-    return scheduler.decide(
-        TransitionPreview.create(ready, starts, List.of(), now).stateAfter(), now);
+    return forOutput(scheduler.decide(TransitionPreview.create(ready, starts, List.of(), now).stateAfter(), now), List.of(starts));
   }
 
-  /** Returns how each partition sees the cluster at the end of the selected step. */
-  private List<PartitionView> simulate(Scheduler scheduler, Scenario scenario) {
+  /** Simulates a scenario until the end of the selected step. */
+private List<StepReport> simulate(Scheduler scheduler, Scenario scenario) {
     int count = scenario.steps().size();
     int last = stepNumber == null ? count : stepNumber;
     if (last < 1 || last > count) {
@@ -301,15 +307,15 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
     }
     ScenarioSimulator simulator =
         new ScenarioSimulator(ScenarioDecisions.create(scheduler, false), scenario);
-    List<PartitionView> views = List.of();
+    List<StepReport> steps = new ArrayList<>();
     for (Step step : scenario.steps().subList(0, last)) {
-      views = simulator.run(new Step(step.title(), step.events(), List.of()), List.of()).views();
+      steps.add(simulator.run(new Step(step.title(), step.events(), List.of()), List.of()));
     }
     Stream.concat(
             simulator.pairWait().map(PairObstacle::sentence).stream(),
             simulator.takeIgnoredPairObstacles().stream().map(PairObstacle::caveat))
         .forEach(text -> Diagnostics.warning(spec.commandLine().getErr(), text));
-    return views;
+    return steps;
   }
 
   private SubjectExplanation explanationOf(Decision decision) {

@@ -1,5 +1,9 @@
 package dev.drover.daemon.diagnosis;
 
+import dev.drover.model.fact.ValueParser;
+import dev.drover.model.config.SettingSet;
+import java.util.stream.Stream;
+import java.util.Map;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.model.NodeKind;
@@ -90,17 +94,21 @@ final class NodeObservations {
         && !observation.awaitsLostMember(name)) {
       addDeparture(node);
     }
-    if (node.standby()) {
+    // A failure has a problem of its own, and no attribute ends its standby.
+if (node.standby() && (!node.standbyOnFail() || hasStandbyAttribute(name))) {
       addMode(
           name,
           "standby",
           decision.explanation().defeatedRequests().stream()
-              .anyMatch(request -> request.node().equals(name)));
-    }
+              .anyMatch(request -> request.node().equals(name)), decision.explanation().findStandbyRule(name)); }
     if (node.maintenance()) {
-      addMode(name, "maintenance", false);
-    }
-  }
+      addMode(name, "maintenance", false, decision.explanation().findMaintenanceRule(name)); } }
+
+private boolean hasStandbyAttribute(String node) {
+ Stream<Map<String, String>> configured = observation.state().configuration().nodes().stream().filter(each -> each.name().equals(node)).map(each -> SettingSet.combine(each.attributes()));
+ return Stream.concat(configured, observation.state().status().findNode(node).map(NodeState::attributes).stream())
+   .anyMatch(attributes -> ValueParser.isTrue(attributes.getOrDefault("standby", "")));
+}
 
   private Optional<String> findFencingError(String node) {
     Optional<FencingReportEntry> last =
@@ -134,7 +142,7 @@ final class NodeObservations {
             node.leftRunningCondition() == RecoveryWaitCondition.RETURN_OR_CONFIRMATION));
   }
 
-  private void addMode(String node, String attribute, boolean keepsResources) {
+  private void addMode(String node, String attribute, boolean keepsResources, Optional<String> rule) {
     Optional<ConfigurationOverride> override =
         observation.findOverride(ConfigurationOverride.Kind.NODE_ATTRIBUTE, node, attribute);
     facts.add(
@@ -142,7 +150,6 @@ final class NodeObservations {
             node,
             attribute,
             override.isPresent(),
-            override.map(ClusterObservation::since).orElse(""),
-            keepsResources));
+            override.map(ClusterObservation::since).orElse(""), keepsResources, rule.orElse("")));
   }
 }

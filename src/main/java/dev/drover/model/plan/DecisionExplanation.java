@@ -1,5 +1,7 @@
 package dev.drover.model.plan;
 
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import java.util.List;
@@ -94,6 +96,31 @@ public interface DecisionExplanation {
 
   /** Returns in a few words why an action changes the role or the node of a primitive. */
   default Optional<String> explainAction(Action action) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns this explanation in the words for a terminal or a page. JSON keeps the words that programs know.
+   *
+   * @param start the time from which a scenario counts; null to show dates
+   * @param earlier the decisions that are known to have led to this one, oldest first
+   */
+  default DecisionExplanation inPlainWords(@Nullable Instant start, List<Decision> earlier) {
+    return this;
+  }
+
+  /** Returns the rules and the parts of scores that speak for an action. */
+  default Stream<String> scoresInFavourOf(Action action) {
+    return Stream.empty();
+  }
+
+  /** Returns the user's rule that puts a node in standby. */
+  default Optional<String> findStandbyRule(String node) {
+    return Optional.empty();
+  }
+
+  /** Returns the user's rule that puts a node in maintenance. */
+  default Optional<String> findMaintenanceRule(String node) {
     return Optional.empty();
   }
 

@@ -154,6 +154,7 @@ public enum RemedyKind {
   CONFIRM_FENCING(
       "if you have checked that %1$s is powered off, confirm it; otherwise its services could run twice",
       "drover stonith confirm --it-is-off %1$s"),
+  RESTORE_QUORUM("first bring back %1$s or another voter: nothing starts without quorum", ""),
   RETURN_OR_CONFIRM(
       "bring %1$s back, or turn it off and confirm that",
       "drover stonith confirm --it-is-off %1$s"),

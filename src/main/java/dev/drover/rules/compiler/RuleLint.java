@@ -163,7 +163,7 @@ final class RuleLint {
       problems.add(
           RuleProblem.of(
               folder.path().toString(),
-              new Prose(rules.size() + " rules"),
+              new Prose(describeCount(rules)),
               "at most " + MAX_RULES,
               null));
     }
@@ -187,4 +187,9 @@ final class RuleLint {
     }
     return problems;
   }
+
+private static String describeCount(List<RuleDescription> rules) {
+ long own = rules.stream().filter(RuleDescription::isFromPolicy).count();
+ return rules.size() + " rules" + (own == 0 ? "" : " (%d of the policy, and %d built-in ones)".formatted(own, rules.size() - own));
+}
 }

@@ -322,7 +322,7 @@ final class BlockedActionExplainer {
   private Reason stopsFirst(ResourceAssessment held, Reason stay) {
     var failure = context.active.findFailure(held).filter(found -> held.blocked());
     return Link.STOPS_FIRST.to(
-        held.id(), failure.isPresent() ? new FatalFailure(failure.get(), stay) : stay);
+        held.id(), failure.isPresent() ? context.responses.addTo(new FatalFailure(failure.get(), stay), held) : stay);
   }
 
   /** Returns a node that has to be fenced and is not, which holds up most actions. */

@@ -113,7 +113,7 @@ final class CheckFailureFinder {
   }
 
   /** Returns a primitive, the rest of its group, and what is directly colocated with these. */
-  private Stream<ResourceAssessment> withCompanions(ResourceAssessment primitive) {
+  Stream<ResourceAssessment> withCompanions(ResourceAssessment primitive) {
     Set<String> names = context.namesInConstraints(primitive.id());
     Stream<ResourceAssessment> colocated =
         context.conclusions.facts(Colocation.class).stream()

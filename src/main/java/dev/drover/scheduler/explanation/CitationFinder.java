@@ -1,5 +1,6 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.scheduler.explanation.reason.Style;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.ResourceConfig;
@@ -111,17 +112,17 @@ final class CitationFinder {
   }
 
   /** Returns the rules and the parts of the cluster state behind a reason, step by step. */
-  List<Cause> trace(Reason reason) {
+  List<Cause> trace(Reason reason, Style style) {
     List<Cause> causes = new ArrayList<>();
     if (reason instanceof Cited cited) {
       cited.facts().forEach(fact -> causes.addAll(causesOf(fact)));
       cited.references().forEach(reference -> causes.add(leaf(reference, "")));
     }
     for (Reason further : reason.causes()) {
-      List<Cause> behind = trace(further);
+      List<Cause> behind = trace(further, style);
       boolean isStep = !behind.isEmpty() && (reason instanceof Via || reason.causes().size() > 1);
       causes.addAll(
-          isStep ? List.of(new Cause(Sentences.clause(further), null, behind, null)) : behind);
+          isStep ? List.of(new Cause(Sentences.clause(further, style), null, behind, null)) : behind);
     }
     return causes.stream().distinct().toList();
   }

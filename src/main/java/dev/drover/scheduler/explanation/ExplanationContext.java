@@ -1,5 +1,6 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.scheduler.explanation.reason.Style;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.config.ResourceConfig;
@@ -77,7 +78,13 @@ final class ExplanationContext {
   final CheckFailureFinder checks = new CheckFailureFinder(this);
   final HandoverExplainer handovers = new HandoverExplainer(this);
   final RelatedRuleFinder relatedRules = new RelatedRuleFinder(this);
-  final DeadlockFinder deadlocks;
+  final FailureResponseFinder responses = new FailureResponseFinder(this);
+final NodeModeFinder modes = new NodeModeFinder(this);
+final DeadlockFinder deadlocks;
+final Style style;
+
+/** The decisions that are known to have led to this one, oldest first. */
+final List<Decision> earlier;
 
   /** The error of the latest attempt to fence each node, as far as it is known. */
   final Map<String, String> fencingErrors;
@@ -110,8 +117,7 @@ final class ExplanationContext {
   private final Map<List<StateReference>, Set<String>> runningWithout = new ConcurrentHashMap<>();
 
   ExplanationContext(
-      DecisionTracer tracer, DecisionTrace trace, Map<String, String> fencingErrors) {
-    this.fencingErrors = fencingErrors;
+      DecisionTracer tracer, DecisionTrace trace, Map<String, String> fencingErrors, Style style, List<Decision> earlier) { this.style = style; this.earlier = earlier; this.fencingErrors = fencingErrors;
     this.tracer = tracer;
     this.trace = trace;
     this.decision = trace.decision();
@@ -297,7 +303,7 @@ final class ExplanationContext {
     for (StateReference reference : references) {
       changed = StateReferenceRemover.remove(changed, reference);
     }
-    return new ExplanationContext(tracer, tracer.trace(changed), fencingErrors);
+    return new ExplanationContext(tracer, tracer.trace(changed), fencingErrors, style, List.of());
   }
 
   /** Returns the ids of all resources that would run without parts of the cluster state. */

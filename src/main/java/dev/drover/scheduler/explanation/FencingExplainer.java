@@ -1,5 +1,7 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.config.StatedWitnesses;
+import dev.drover.model.fact.Voters;
 import dev.drover.model.NodeKind;
 import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.model.config.FencingTargetOptions.FencingCoverage;
@@ -78,7 +80,7 @@ final class FencingExplainer {
           .forEach(device -> remedies.add(RemedyKind.REPAIR_DEVICE.of(device)));
     }
     if (obstacle != null) {
-      remedies.add(RemedyKind.CONFIRM_FENCING.of(node.name()));
+      remedies.addAll(findConfirmation(node));
     }
     return new Cited(
         new NeedsFencing(
@@ -93,11 +95,34 @@ final class FencingExplainer {
         remedies);
   }
 
-  private ExecutionPolicy policy() {
+  /**
+ * Returns how an operator can replace the fencing of a node. A confirmation restores quorum only in a pair.
+ */
+List<Remedy> findConfirmation(NodeAssessment node) {
+  Remedy confirm = RemedyKind.CONFIRM_FENCING.of(node.name());
+  Voters voters = StatedWitnesses.votersOf(context.trace.state().configuration());
+  boolean needsQuorum = !context.decision.assessment().quorate()
+      && context.factsAbout("no-quorum-policy", ClusterOption.class, ClusterOption::name).noneMatch(option -> option.value().equals("ignore"));
+  if (!needsQuorum || (voters.isPair() && !voters.assumed())) {
+    return List.of(confirm);
+  }
+  Remedy restore = RemedyKind.RESTORE_QUORUM.of(findMissingMember().orElse(node.name()));
+  return voters.isPair() ? List.of(restore, confirm) : List.of(restore);
+}
+
+private Optional<String> findMissingMember() {
+  return context.decision.assessment().nodes().stream()
+      .filter(node -> node.kind() == NodeKind.MEMBER && !node.online())
+      .map(NodeAssessment::name)
+      .findFirst();
+}
+
+private ExecutionPolicy policy() {
     return context.decision.executionPolicy();
   }
 
-  private Reason findCause(NodeAssessment node) {
+  /** Returns why an unclean node has to be fenced. */
+Reason findCause(NodeAssessment node) {
     String reported = String.valueOf(node.uncleanReason());
     List<Unclean> facts =
         context
@@ -125,7 +150,7 @@ final class FencingExplainer {
                                 Relation.RAN_WITHOUT_TICKET.of(
                                     ticket.resource(), ticket.ticket()))))
         .findFirst()
-        .orElse(Topic.QUOTED.of(reported));
+        .orElse(new Reason.Reported(node.name(), reported));
   }
 
   /** Returns the option or mode because of which the transition does not fence a node. */

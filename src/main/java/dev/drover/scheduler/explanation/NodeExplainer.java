@@ -78,11 +78,11 @@ final class NodeExplainer {
                 primitive ->
                     Sentences.about(
                         primitive.id(),
-                        context.placements.explainWithPast(primitive, node.name())));
+                        context.placements.explainWithPast(primitive, node.name()), context.style));
     return new SubjectExplanation(
         node.name(),
-        Sentences.first(answer),
-        Sentences.inFull(answer).orElse(null),
+        Sentences.first(answer, context.style),
+        Sentences.inFull(answer, context.style).orElse(null),
         SubjectExplanation.Effect.RUN_RESOURCES,
         !withTrials || goal.isReached(context)
             ? List.of()
@@ -91,10 +91,10 @@ final class NodeExplainer {
         Remedies.of(answer.reason()).toList(),
         List.of(),
         withTrials
-            ? new CitationFilter(context).filter(context.citations.trace(answer.reason()))
+            ? new CitationFilter(context).filter(context.citations.trace(answer.reason(), context.style))
             : List.of(),
         Stream.concat(
-                context.past.findFencing(node.name()).map(Sentences::result).stream(), resources)
+                context.past.findFencing(node.name()).map(fenced -> Sentences.result(fenced, context.style)).stream(), resources)
             .toList(),
         List.of(),
         List.of());

@@ -1,5 +1,6 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.task.Task;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.fact.Colocation;
@@ -50,13 +51,30 @@ final class PlacementExplainer {
     Reason withPast =
         findStay(primitive).isPresent()
             ? reason
-            : context.past.addArrival(reason, primitive, Role.STARTED, node);
+            : addFirstStart(context.past.addArrival(reason, primitive, Role.STARTED, node), primitive, node);
     return findMissedPromotion(primitive, node)
         .<Reason>map(missed -> new Pair(withPast, Joint.ASIDE, missed))
         .orElse(withPast);
   }
 
-  /** Returns why a primitive is placed on a node. */
+  /** Stickiness keeps a resource on a node, but has not brought it there. */
+private Reason addFirstStart(Reason present, ResourceAssessment primitive, String node) {
+  if (present instanceof Reason.Arrived || !isOnlySticky(present)) { return present; }
+  return context.earlier.stream()
+      .filter(decision -> decision.transition().executedActions().stream().anyMatch(action -> action.task() == Task.START && primitive.id().equals(action.resource()) && node.equals(action.node())))
+      .findFirst()
+      .flatMap(start -> OnDemandExplanation.explainPlace(start, primitive.id(), node))
+      .filter(origin -> !isOnlySticky(origin))
+      .<Reason>map(origin -> new Reason.Started(origin, present))
+      .orElse(present);
+}
+
+private static boolean isOnlySticky(Reason reason) {
+  return reason.find(Each.class).isEmpty() && reason.find(Outscored.class).map(Outscored::decisive)
+      .filter(factors -> !factors.isEmpty() && factors.stream().allMatch(NodeScore.Factor::isStickiness)).isPresent();
+}
+
+/** Returns why a primitive is placed on a node. */
   Reason explain(ResourceAssessment primitive, String node) {
     return explain(
         primitive,
@@ -342,11 +360,11 @@ final class PlacementExplainer {
     Optional<Reason> obstacle = context.obstacles.find(scored.id(), node);
     return new NodeSuitability(
         node.name(),
-        obstacle.map(Sentences::clause).orElse(null),
+        obstacle.map(reason -> Sentences.clause(reason, context.style)).orElse(null),
         context.scoreOf(scored.id(), node).total(),
         Sentences.rows(
             context.scores.placementScore(scored, node),
-            scored.equals(primitive) ? List.of() : List.of(scored.baseName())),
+            scored.equals(primitive) ? List.of() : List.of(scored.baseName()), context.style),
         null,
         List.of(),
         null);

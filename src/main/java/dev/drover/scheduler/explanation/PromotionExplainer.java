@@ -1,5 +1,8 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.scheduler.explanation.reason.Reason.NegativeAgentScore;
+import dev.drover.scheduler.explanation.reason.NodeScore;
+import org.jspecify.annotations.Nullable;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
@@ -33,6 +36,7 @@ import dev.drover.scheduler.explanation.reason.Reason.TieBreak;
 import dev.drover.scheduler.explanation.reason.Reason.Topic;
 import dev.drover.scheduler.explanation.reason.Reason.Wins;
 import dev.drover.scheduler.explanation.reason.Sentences;
+import dev.drover.scheduler.placement.ScoreHistory.AgentScore;
 import dev.drover.scheduler.placement.ScoreHistory.Candidate;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -95,7 +99,7 @@ final class PromotionExplainer {
     Answer answer = Answer.of(context.outermost(clone).id(), state, List.of(), missing.reason());
     return Optional.of(
         new StoppedResource(
-            clone.id(), answer.subject(), Sentences.reasonOf(answer), missing.isStarting(), true));
+            clone.id(), answer.subject(), Sentences.reasonOf(answer, context.style), missing.isStarting(), true));
   }
 
   private int promotedMax(ResourceAssessment clone) {
@@ -256,9 +260,8 @@ final class PromotionExplainer {
             ? Condition.ONLY_INSTANCE
             : Condition.ALL_PROMOTED.by("promoted-max", promotedMax(clone));
       }
-      return past.addSince(
-          new Each(excluded, left), first, Role.PROMOTED, nodeName(chosen), excluded.keySet());
-    }
+      Reason obstacles = past.addSince(new Each(excluded, left), first, Role.PROMOTED, nodeName(chosen), excluded.keySet());
+return findScoreOfConstraint(clone, chosen, excluded).map(score -> score.insteadOf(obstacles)).orElse(obstacles); }
     excluded
         .keySet()
         .removeIf(
@@ -271,7 +274,21 @@ final class PromotionExplainer {
         : new Pair(new Each(excluded, left), Joint.AMONG_THE_REST, comparison);
   }
 
-  /** Returns whether a node is unavailable, is promoted now, or has a good score from the agent. */
+  /** That others lack a score of the agent is not the cause if a move decides, or if the chosen one lacks it too. */
+private Optional<Reason> findScoreOfConstraint(ResourceAssessment clone, Candidate chosen, Map<String, Reason> excluded) {
+  boolean isMoved = context.scores.promotionScore(chosen).parts().stream().anyMatch(part -> part.factor().origin() == NodeScore.Origin.MOVE_COMMAND);
+  boolean lacksScore = chosen.terms().stream().anyMatch(term -> term.cause() instanceof AgentScore agent && !agent.isSet());
+  return candidates(clone).stream()
+      .filter(other -> (isMoved || lacksScore) && isWithoutScore(excluded.get(nodeName(other))))
+      .findFirst()
+      .map(other -> isMoved ? Topic.PROMOTED_BY_OPERATOR.of(nodeName(chosen)) : compare(chosen, other));
+}
+
+private static boolean isWithoutScore(@Nullable Reason obstacle) {
+  return obstacle != null && obstacle.bare() instanceof Between between && between.relation() == Relation.SCORE_NOT_SET;
+}
+
+/** Returns whether a node is unavailable, is promoted now, or has a good score from the agent. */
   private boolean mightHaveWon(ResourceAssessment clone, String name, Candidate chosen) {
     NodeAssessment node = context.nodeNamed(name).orElseThrow();
     String attribute = context.scores.promotionAttribute(instance(chosen));
@@ -402,10 +419,7 @@ final class PromotionExplainer {
     }
     boolean lacksAllScores =
         byNode.values().stream()
-            .allMatch(
-                each ->
-                    each.bare() instanceof Between between
-                        && between.relation() == Relation.SCORE_NOT_SET);
+            .allMatch(PromotionExplainer::isWithoutScore);
     Each each =
         new Each(
             byNode,
@@ -471,8 +485,8 @@ final class PromotionExplainer {
                     node.score(),
                     node.parts(),
                     candidate.score(),
-                    Sentences.rows(context.scores.promotionScore(candidate), List.of()),
-                    obstacles().find(clone, candidate).map(Sentences::clause).orElse(null)))
+                    Sentences.rows(context.scores.promotionScore(candidate), List.of(), context.style),
+                    obstacles().find(clone, candidate).map(reason -> Sentences.clause(reason, context.style)).orElse(null)))
         .orElse(node);
   }
 }

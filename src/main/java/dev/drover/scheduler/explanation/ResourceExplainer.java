@@ -209,8 +209,8 @@ final class ResourceExplainer {
     String mover = isPromotable ? name : main.id();
     return new SubjectExplanation(
         name,
-        Sentences.first(answer),
-        Sentences.inFull(answer).orElse(null),
+        Sentences.first(answer, context.style),
+        Sentences.inFull(answer, context.style).orElse(null),
         isPromotable ? SubjectExplanation.Effect.BE_PROMOTED : SubjectExplanation.Effect.RUN,
         changes,
         List.of(),
@@ -225,18 +225,18 @@ final class ResourceExplainer {
                             .min(Comparator.comparing(each -> !isSpare(each))))
                 .orElse(main)),
         withTrials
-            ? new CitationFilter(context).filter(context.citations.trace(answer.reason()))
+            ? new CitationFilter(context).filter(context.citations.trace(answer.reason(), context.style))
             : List.of(),
         primitives.stream()
             .filter(primitive -> primitive != main || isPromotable)
             .limit(MAX_PARTS)
-            .map(primitive -> Sentences.first(answer(primitive)))
+            .map(primitive -> Sentences.first(answer(primitive), context.style))
             .toList(),
         withTrials ? findScoreRules() : List.of(),
         context
             .past
             .findAll(main, isPromotable ? Role.PROMOTED : Role.STARTED)
-            .map(moved -> Sentences.past(mover, moved))
+            .map(moved -> Sentences.past(mover, moved, context.style))
             .toList());
   }
 
@@ -292,7 +292,7 @@ final class ResourceExplainer {
     };
   }
 
-  private boolean isExtraCopy(String node) {
+  boolean isExtraCopy(String node) {
     Optional<String> id = context.nodeNamed(node).map(NodeAssessment::id);
     return primitives.stream()
         .flatMap(each -> context.factsAbout(each.id(), ForeignCopy.class, ForeignCopy::resource))
@@ -326,7 +326,10 @@ final class ResourceExplainer {
   }
 
   private Reason explainLeaving(Role role, String node) {
-    Reason reason = (role == Role.PROMOTED ? answerAboutPlace() : answer(main)).reason();
+    return selectFor(node, (role == Role.PROMOTED ? answerAboutPlace() : answer(main)).reason()); }
+
+/** Returns the part of the reason for a placement that speaks against a node. */
+static Reason selectFor(String node, Reason reason) {
     for (Reason each : reason.all().toList()) {
       Reason onNode = each instanceof Each obstacles ? obstacles.byName().get(node) : null;
       if (onNode != null) {

@@ -26,8 +26,9 @@ final class DecisionTimeline {
   static Timeline of(String title, SimulatedDecision simulated) {
     TransitionPreview.Result preview = Objects.requireNonNull(simulated.preview());
     Decision after = Objects.requireNonNull(simulated.decisionAfter());
+after = after.withExplanation(after.explanation().inPlainWords(null, List.of(simulated.decision())));
     DecisionTimeline timeline = new DecisionTimeline();
-    Decision before = simulated.decision();
+    Decision before = simulated.decision().withExplanation(simulated.decision().explanation().inPlainWords(null, List.of()));
     timeline.addState(before.assessment());
     timeline.addState(after.assessment());
     List<Occurrence> occurrences = new ArrayList<>();
@@ -57,8 +58,7 @@ final class DecisionTimeline {
             period("Before", before, problems, simulated.modifications()),
             period("After", after, List.of(), List.of())),
         timeline.recorder.finish(),
-        occurrences,
-        null);
+        occurrences, null, null);
   }
 
   private static Period period(

@@ -35,16 +35,17 @@ final class ScenarioTimeline {
   private record NodeStateChange(Instant time, String node, String state) {}
 
   private final Instant start;
+private final ScenarioNarrator narrator;
   private final TimelineRecorder recorder = new TimelineRecorder();
   private final List<Period> periods = new ArrayList<>();
   private final List<Occurrence> occurrences = new ArrayList<>();
 
-  private ScenarioTimeline(Instant start) {
+  private ScenarioTimeline(Instant start, ScenarioNarrator narrator) { this.narrator = narrator;
     this.start = start;
   }
 
   static Timeline of(Scenario scenario, List<StepReport> steps) {
-    ScenarioTimeline timeline = new ScenarioTimeline(scenario.startTime());
+    ScenarioTimeline timeline = new ScenarioTimeline(scenario.startTime(), new ScenarioNarrator(scenario, steps));
     steps.forEach(timeline::add);
     return new Timeline(
         scenario.name(),
@@ -52,8 +53,7 @@ final class ScenarioTimeline {
         AssessmentReport.date(scenario.startTime()),
         timeline.periods,
         timeline.recorder.finish(),
-        timeline.occurrences,
-        Downtime.describeAll(steps));
+        timeline.occurrences, Downtime.describeAll(steps), Startup.of(scenario, steps).orElse(null));
   }
 
   private void add(StepReport step) {
@@ -76,7 +76,7 @@ final class ScenarioTimeline {
             step.step().description(),
             millis(step.startTime()),
             millis(step.endTime()),
-            step.views().stream().map(view -> new View(view.members(), view.decision())).toList(),
+            step.views().stream().map(view -> new View(view.members(), narrator.inPlainWords(view.decision()))).toList(),
             step.expectationResults(),
             Stream.concat(step.violations().stream(), step.errors().stream()).toList(),
             step.notes()));
@@ -172,8 +172,7 @@ final class ScenarioTimeline {
                   period,
                   millis(performed.startTime()),
                   millis(performed.endTime()),
-                  performed,
-                  round.decision()));
+                  performed, narrator.inPlainWords(round.decision())).withReason(narrator.findReason(step, round, performed.action())));
         }
       }
     }
@@ -183,7 +182,7 @@ final class ScenarioTimeline {
               period,
               millis(wait.from()),
               millis(wait.to()),
-              Timeline.OccurrenceKind.ACTION,
+              Timeline.OccurrenceKind.WAIT,
               wait.handover().node(),
               wait.handover().resource(),
               wait.text(),
@@ -192,7 +191,7 @@ final class ScenarioTimeline {
               false,
               null));
     }
-    found.sort(Comparator.comparingLong(Occurrence::from));
+    found.sort(Comparator.comparingLong(Occurrence::listedAt).thenComparingLong(Occurrence::from));
     occurrences.addAll(found);
   }
 }

@@ -1,5 +1,9 @@
 package dev.drover.simulator.page;
 
+import org.jspecify.annotations.Nullable;
+import dev.drover.simulator.scenario.ScenarioEvent.TimePasses;
+import java.util.Optional;
+import dev.drover.model.ElapsedTime;
 import dev.drover.format.report.Columns;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
@@ -20,19 +24,26 @@ public final class TextTimeline {
   private record Row(Instant start, Instant end, List<String> cells) {}
 
   private final Instant start;
+private final ScenarioNarrator narrator;
   private final List<String> services;
   private final List<List<String>> table = new ArrayList<>();
 
-  private TextTimeline(Instant start, List<String> services) {
+  private TextTimeline(Instant start, List<String> services, ScenarioNarrator narrator) { this.narrator = narrator;
     this.start = start;
     this.services = services;
     table.add(List.of("Time", "Event or action", "Node", "Reason"));
   }
 
-  /** Creates the timeline of a scenario. */
-  public static String of(Scenario scenario, List<StepReport> steps) {
-    TextTimeline timeline = new TextTimeline(scenario.startTime(), Downtime.findServices(steps));
-    steps.forEach(timeline::addStep);
+  /**
+ * Creates the timeline of a scenario.
+ *
+ * @param showsStartup whether to list the actions of an uneventful start-up
+ */
+public static String of(Scenario scenario, List<StepReport> steps, boolean showsStartup) {
+TextTimeline timeline = new TextTimeline(scenario.startTime(), Downtime.findServices(steps), new ScenarioNarrator(scenario, steps));
+Optional<Startup> folded = Startup.of(scenario, steps).filter(startup -> !showsStartup);
+folded.ifPresent(startup -> timeline.addStartup(startup, steps.get(0)));
+steps.stream().skip(folded.isPresent() ? 1 : 0).forEach(timeline::addStep);
     return "Scenario %s\n\n%s\n\nDowntime: %s\n%s\n"
         .formatted(
             scenario.name(),
@@ -41,7 +52,13 @@ public final class TextTimeline {
             ScenarioReport.summarize(scenario.name(), steps));
   }
 
-  private void addStep(StepReport step) {
+  private void addStartup(Startup startup, StepReport step) {
+step.appliedEvents().stream().filter(applied -> !(applied.event() instanceof TimePasses)).forEach(applied -> addLine(applied.time(), List.of(applied.event().description())));
+addLine(start.plus(startup.end()), List.of(startup.summary()));
+ScenarioReport.describeResults(step, false).forEach(line -> table.add(List.of(line)));
+}
+
+private void addStep(StepReport step) {
     List<Row> rows = new ArrayList<>();
     for (StepReport.AppliedEvent applied : step.appliedEvents()) {
       rows.add(new Row(applied.time(), applied.time(), List.of(applied.event().description())));
@@ -49,7 +66,7 @@ public final class TextTimeline {
     for (StepReport.DecisionRound round : step.rounds()) {
       round.performedActions().stream()
           .filter(this::isShown)
-          .forEach(performed -> rows.add(toRow(performed, round.decision())));
+          .forEach(performed -> rows.add(toRow(performed, narrator.findReason(step, round, performed.action()))));
     }
     for (WaitPeriod wait : WaitPeriod.allIn(step)) {
       rows.add(
@@ -77,7 +94,7 @@ public final class TextTimeline {
 
   private void addLine(Instant time, List<String> cells) {
     List<String> line = new ArrayList<>(cells);
-    line.add(0, ElapsedTimes.format(start, time));
+    line.add(0, ElapsedTime.format(start, time));
     table.add(line);
   }
 
@@ -91,11 +108,11 @@ public final class TextTimeline {
     return action.kind() != Action.ExecutorKind.PSEUDO && !(isRoutine && performed.succeeded());
   }
 
-  private static Row toRow(PerformedAction performed, Decision decision) {
+  private static Row toRow(PerformedAction performed, @Nullable String reason) {
     Action action = performed.action();
     String outcome = OccurrenceFactory.describeOutcome(performed);
     String task = OccurrenceFactory.describeTask(action, performed.service());
-    String reason = Objects.toString(OccurrenceFactory.findReason(action, decision), "");
+    
     // A lost result follows the event that caused the loss.
     return new Row(
         performed.isResultLost() ? performed.endTime() : performed.startTime(),
@@ -103,6 +120,6 @@ public final class TextTimeline {
         List.of(
             "  " + task + (outcome == null ? "" : ": " + outcome),
             Objects.toString(action.node(), ""),
-            reason + OccurrenceFactory.describeFencing(action)));
+            Objects.toString(reason, "") + OccurrenceFactory.describeFencing(action)));
   }
 }

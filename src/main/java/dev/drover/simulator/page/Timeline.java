@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param clock the time at the start, as text; null if the timeline has no times
  * @param periods the steps of a scenario, or the states before and after one decision
  * @param downtime how long each service was down; null unless the timeline is that of a scenario
+ * @param startup the first period, if it is an uneventful start-up
  */
 record Timeline(
     String title,
@@ -21,7 +22,7 @@ record Timeline(
     List<Period> periods,
     List<NodeRow> nodes,
     List<Occurrence> occurrences,
-    @Nullable String downtime) {
+    @Nullable String downtime, @Nullable Startup startup) {
   /**
    * A part of the timeline at whose end the cluster has nothing left to do.
    *
@@ -71,7 +72,9 @@ record Timeline(
     EVENT,
     /** The cluster did it. */
     ACTION,
-    /** A fencing device switched a node off, or tried to. */
+    /** A signer waited for a block. */
+WAIT,
+/** A fencing device switched a node off, or tried to. */
     FENCING
   }
 
@@ -95,5 +98,10 @@ record Timeline(
       @Nullable String reason,
       boolean failed,
       boolean isRoutine,
-      @Nullable Decision decision) {}
+      @Nullable Decision decision) {
+/** Returns the time at which it is listed: the end of an action, or the beginning of a wait. */
+long listedAt() { return kind == OccurrenceKind.WAIT ? from : to; }
+
+Occurrence withReason(@Nullable String other) { return new Occurrence(period, from, to, kind, node, resource, text, other, failed, isRoutine, decision); }
+}
 }

@@ -48,7 +48,9 @@ final class TimelineJson {
     json.writeText("description", timeline.description());
     json.writeText("clock", timeline.clock());
     json.writeText("downtime", timeline.downtime());
-    json.writeTextList("whyArguments", source.whyArguments());
+    Startup startup = timeline.startup();
+if (startup != null) { json.writeText("startup", startup.summary()); json.writeNumber("startupEnd", startup.end().toMillis()); }
+json.writeTextList("whyArguments", source.whyArguments());
     json.writeList("periods", timeline.periods(), this::write);
     json.writeList("nodes", timeline.nodes(), this::write);
     json.writeList("occurrences", timeline.occurrences(), this::write);
@@ -135,7 +137,8 @@ final class TimelineJson {
     json.writeNumber("period", occurrence.period());
     json.writeNumber("from", occurrence.from());
     json.writeNumber("to", occurrence.to());
-    json.writeText("kind", occurrence.kind().name().toLowerCase(Locale.ROOT));
+    if (occurrence.listedAt() != occurrence.to()) { json.writeNumber("at", occurrence.listedAt()); }
+json.writeText("kind", occurrence.kind().name().toLowerCase(Locale.ROOT));
     json.writeText("node", occurrence.node());
     json.writeText("resource", occurrence.resource());
     json.writeText("text", occurrence.text());

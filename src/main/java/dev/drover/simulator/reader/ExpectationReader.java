@@ -1,5 +1,6 @@
 package dev.drover.simulator.reader;
 
+import dev.drover.simulator.scenario.ScenarioWarning;
 import dev.drover.format.Prose;
 import dev.drover.format.yaml.KnownNames;
 import dev.drover.format.yaml.MapReader;
@@ -303,4 +304,7 @@ final class ExpectationReader {
     }
     return List.of(new Expectation.ReasonGiven(subject, mapReader.requiredText("says")));
   }
+
+/** Returns the parts of the expectations read so far that have no effect. */
+List<ScenarioWarning> warnings() { return actionReader.warnings(); }
 }

@@ -89,9 +89,9 @@ public final class FeatureScenarioBuilder {
     }
     String problem;
     String advice;
-    if (isSetting && (isOutcome || draft.hasEvents())) {
+    if (isSetting && (isOutcome || draft.hasBegun())) {
       problem = "`%s` checks nothing, and applies from the start of the scenario".formatted(text);
-      advice = "write it after `Given`, before the first event";
+      advice = "write it after `Given`, before the first event or expectation";
     } else if (isOutcome) {
       problem = "`%s` is an event, so the test performs it instead of checking it".formatted(text);
       advice = "to cause it, begin the line with `When`";
@@ -123,7 +123,7 @@ public final class FeatureScenarioBuilder {
           "`Given the cluster in \"FILE\"`");
     }
     Scenario scenario = ScenarioReader.read(draft.toNode(), name, problems, onWarning);
-    return scenario.withOrigin(scenario.origin().withWarnings(warnings));
+    return scenario.withOrigin(scenario.origin().withWarnings(Stream.concat(scenario.origin().warnings().stream(), warnings.stream()).toList()));
   }
 
   private YamlNode parse(AttachedText text) throws InputException {
@@ -172,8 +172,8 @@ public final class FeatureScenarioBuilder {
       this.position = position;
     }
 
-    boolean hasEvents() {
-      return steps.size() > 1;
+    /** Whether there has been an event or an expectation. */
+boolean hasBegun() { return steps.size() > 1 || steps.get(0).isOver;
     }
 
     /** Adds a sentence. All events before an expectation happen together. */

@@ -189,7 +189,7 @@ public final class ScenarioReader {
                 mapReader.node("cluster") instanceof YamlNode.Scalar file
                     ? folder.resolve(file.value()).toString()
                     : null,
-                List.of()),
+                expectations.warnings()),
             mapReader.oneOf("remote-nodes", List.of("connections")) != null);
     problemCollector.throwIfAny();
     return scenario;

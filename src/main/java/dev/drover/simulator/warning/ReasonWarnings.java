@@ -86,10 +86,13 @@ final class ReasonWarnings {
         if (attempts.contains(attempt)) {
           Action action = attempt.action();
           String name = Objects.requireNonNullElse(action.resource(), pattern.target());
-          sources.add(() -> decision.explanation().explainAction(action).stream());
+          sources.add(() -> decision.explanation().inPlainWords(null, List.of()).explainAction(action).stream());
+// Expectations may quote the reason of release 0.6.0.
+sources.add(() -> decision.explanation().explainAction(action).stream());
           sources.add(() -> Stream.ofNullable(action.reason()));
           sources.add(() -> statedReasons(decision, name));
-          sources.add(() -> explainedReasons(decision, name, action.node()));
+          sources.add(() -> decision.explanation().scoresInFavourOf(action));
+sources.add(() -> explainedReasons(decision, name, action.node()));
         }
       }
     }
@@ -139,7 +142,7 @@ final class ReasonWarnings {
   /**
    * Returns the rules, facts and scores with which {@code drover why} supports its answer.
    *
-   * @param node the node whose obstacles and scores count; null for all
+   * @param node the node of an action, whose obstacles count; null for all nodes and their scores
    */
   private static Stream<String> explainedReasons(
       Decision decision, String name, @Nullable String node) {
@@ -150,9 +153,8 @@ final class ReasonWarnings {
     Stream<String> ofNodes =
         explanation.nodes().stream()
             .filter(each -> node == null || node.equals(each.node()))
-            .flatMap(ReasonWarnings::textsOf);
-    Stream<String> causes =
-        Stream.concat(explanation.causes().stream(), explanation.scoreRules().stream())
+            .flatMap(each -> node == null ? textsOf(each) : obstaclesOf(each));
+Stream<String> causes = Stream.concat(explanation.causes().stream(), explanation.scoreRules().stream().filter(rule -> node == null))
             .flatMap(ReasonWarnings::textsOf);
     return Stream.of(Stream.ofNullable(explanation.detail()), ofNodes, causes)
         .flatMap(texts -> texts);
@@ -160,13 +162,14 @@ final class ReasonWarnings {
 
   private static Stream<String> textsOf(SubjectExplanation.NodeSuitability node) {
     return Stream.concat(
-        Stream.concat(
-            Stream.ofNullable(node.obstacle()), Stream.ofNullable(node.promotionObstacle())),
+        obstaclesOf(node),
         Stream.concat(node.parts().stream(), node.promotionParts().stream())
             .flatMap(part -> Stream.of(part.name(), part.description())));
   }
 
-  private static Stream<String> textsOf(SubjectExplanation.Cause cause) {
+  private static Stream<String> obstaclesOf(SubjectExplanation.NodeSuitability node) { return Stream.concat(Stream.ofNullable(node.obstacle()), Stream.ofNullable(node.promotionObstacle())); }
+
+private static Stream<String> textsOf(SubjectExplanation.Cause cause) {
     return Stream.concat(
         Stream.of(cause.text()), cause.causes().stream().flatMap(ReasonWarnings::textsOf));
   }

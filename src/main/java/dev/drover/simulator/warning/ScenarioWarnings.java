@@ -79,7 +79,7 @@ public final class ScenarioWarnings {
       return findEarlierViolation(invariant, passed)
           .or(() -> VacuityWarnings.find(invariant, passed));
     }
-    return VacuityWarnings.find(expectation, passed);
+return InstanceWarnings.find(expectation, passed).or(() -> VacuityWarnings.find(expectation, passed));
   }
 
   private static Optional<ScenarioWarning> findEarlierViolation(

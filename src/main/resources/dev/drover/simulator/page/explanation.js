@@ -2,6 +2,8 @@
 
 // What the timeline and the console share: elements, and the answers of `drover why`.
 
+const PROSE = new Set(['p', 'li', 'td', 'span', 'summary']);
+
 /** Creates an element. Texts of users become text nodes, and never HTML. */
 function element(name, properties = {}, ...children) {
   const created = document.createElement(name);
@@ -12,8 +14,14 @@ function element(name, properties = {}, ...children) {
       created.setAttribute(key, value);
     }
   }
-  created.append(...children.filter((child) => child !== undefined && child !== null));
+  created.append(...children.filter((child) => child !== undefined && child !== null)
+    .flatMap((child) => (typeof child === 'string' && PROSE.has(name) ? withCode(child) : child)));
   return created;
+}
+
+/** Shows what a sentence has in backticks as code. */
+function withCode(text) {
+  return text.split(/`([^`]+)`/).map((part, index) => (index % 2 === 0 ? part : element('code', {}, part)));
 }
 
 function list(items) {

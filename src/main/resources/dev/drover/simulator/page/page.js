@@ -9,8 +9,15 @@ let scale;
 /** For the history of a running cluster: `timeText(time)`, and `explain(period, subject, node)`. */
 let live;
 
+/** Formats milliseconds since the start as the terminal does. */
+function clockTime(milliseconds) {
+  const seconds = Math.floor(milliseconds / 1000);
+  const pad = (count) => String(count % 60).padStart(2, '0');
+  return `${Math.floor(seconds / 3600)}:${pad(Math.floor(seconds / 60))}:${pad(seconds)}`;
+}
+
 function timeRange(from, to) {
-  return from === to ? `at ${duration(from)}` : `from ${duration(from)} to ${duration(to)}`;
+  return from === to ? `at ${clockTime(from)}` : `from ${clockTime(from)} to ${clockTime(to)}`;
 }
 
 function periodName(index) {
@@ -191,7 +198,7 @@ function explainAtEnd(period, name, nodeName) {
 function describeSpan(span) {
   return [
     periodName(span.period),
-    hasTimes && !live && (span.to === undefined ? `since ${duration(span.from)}` : timeRange(span.from, span.to)),
+    hasTimes && !live && (span.to === undefined ? `since ${clockTime(span.from)}` : timeRange(span.from, span.to)),
     span.cause && `after: ${span.cause}`,
   ].filter((part) => part).join(' · ');
 }
@@ -291,7 +298,7 @@ function addTimes(chart) {
   let free = 0;
   let last;
   scale.periods.forEach(({positions}) => positions.forEach((position, time) => {
-    const text = duration(time);
+    const text = clockTime(time);
     if (position >= free && text !== last) {
       track.append(place(element('div', {class: 'time'}, text), position));
       free = position + 12 + 7 * text.length;
@@ -335,7 +342,7 @@ function stateClass(state) {
 }
 
 function isMarked(occurrence) {
-  return occurrence.failed || occurrence.kind !== 'action';
+  return occurrence.failed || ['event', 'fencing'].includes(occurrence.kind);
 }
 
 /** Finds the row of a node for an occurrence. An event without a node marks where the service ran. */
@@ -468,6 +475,30 @@ function addHeader() {
     hasTimes ? ` Times are relative to ${data.clock}. Long waits are compressed.` : '');
 }
 
+/** Explains the colours and marks of the chart. */
+function addKey() {
+  const entries = [
+    ['good', '', 'online'], ['doubtful', '', 'standby, maintenance or not yet fenced'], ['down', '', 'offline'],
+    ['runs', '', 'runs (one colour per group)'], ['runs unpromoted', '', 'runs unpromoted'], ['runs failed', '', 'has failed'],
+    ['fencing', '', 'being fenced'], ['mark', '!', 'event'], ['mark failed', '✕', 'failed action'],
+  ];
+  document.getElementById('key').append(...entries.map(([style, sign, meaning]) => (
+    element('li', {}, element('span', {class: `sample ${style}`, 'aria-hidden': 'true'}, sign), meaning))));
+}
+
+/** Shows an uneventful start-up as one row, with a button for its actions. */
+function foldStartup(body) {
+  const actions = [...body.querySelectorAll('tr[data-kind="action"], tr[data-kind="wait"]')];
+  const toggle = element('button', {type: 'button', id: 'startup'}, data.startup);
+  const show = (isShown) => {
+    toggle.setAttribute('aria-expanded', String(isShown));
+    actions.forEach((row) => row.classList.toggle('folded', !isShown));
+  };
+  toggle.addEventListener('click', () => show(toggle.getAttribute('aria-expanded') === 'false'));
+  show(false);
+  body.append(element('tr', {}, element('td', {}, clockTime(data.startupEnd)), element('td', {colspan: 3}, toggle)));
+}
+
 function addEvents() {
   const table = document.getElementById('events');
   const isOrdered = !hasTimes || live;
@@ -488,12 +519,15 @@ function addEvents() {
       const button = element('button', {type: 'button'}, occurrence.text);
       targets.get(id).button = button;
       button.addEventListener('click', () => select(targets.get(id)));
-      body.append(element('tr', {class: `${isOrdered ? 'ordered' : ''} ${occurrence.routine ? 'routine' : ''}`},
-        element('td', {}, isOrdered ? '' : duration(occurrence.from)),
+      body.append(element('tr', {class: `${isOrdered ? 'ordered' : ''} ${occurrence.routine ? 'routine' : ''}`, 'data-kind': occurrence.kind},
+        element('td', {}, isOrdered ? '' : clockTime(occurrence.at ?? occurrence.to)),
         element('td', {}, occurrence.node ?? ''),
         element('td', {class: occurrence.failed ? 'failed' : ''}, button),
         element('td', {}, occurrence.reason ?? '')));
     });
+    if (index === 0 && data.startup) {
+      foldStartup(body);
+    }
     table.append(body);
   });
   if (data.occurrences.every((each) => each.routine)) {
@@ -536,6 +570,7 @@ function showTimeline(timeline, liveHistory) {
 if (document.getElementById('data')) {
   showTimeline(JSON.parse(document.getElementById('data').textContent));
   addHeader();
+  addKey();
   selectByAddress();
   window.addEventListener('hashchange', selectByAddress);
 }

@@ -1,5 +1,8 @@
 package dev.drover.daemon.command.reports;
 
+import dev.drover.format.report.SubjectExplanationReport.ReportForm;
+import java.util.List;
+import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.LeaderCommandContext;
@@ -75,10 +78,8 @@ public final class ExplanationHandler {
       Decision decision,
       ClusterStateSnapshot snapshot,
       Map<String, String> fencingErrors) {
-    return decision
-        .explanation()
-        .withFencingErrors(fencingErrors)
-        .explainWithProof(command.subject())
+    DecisionExplanation answers = decision.explanation().withFencingErrors(fencingErrors);
+return (command.form() == ReportForm.JSON ? answers : answers.inPlainWords(null, List.of())).explainWithProof(command.subject())
         .map(
             explanation ->
                 CommandResponse.ok(

@@ -50,10 +50,10 @@ final class CheckWording {
     String present =
         newest == null
             ? "no valid block time reported"
-            : "newest: " + Wording.date(newest.toEpochMilli());
+            : "newest: " + wording.date(newest.toEpochMilli());
     return Wording.note(
         "%s waits until %s has a block made after %s"
-            .formatted(subject, wait.node(), Wording.date(awaited.toEpochMilli())),
+            .formatted(subject, wait.node(), wording.date(awaited.toEpochMilli())),
         wording.is(Wording.Length.SHORTER) ? "" : present);
   }
 

@@ -73,7 +73,7 @@ final class EventWording {
                 : "%s {was|were} fenced",
             fenced.node())
         + wording.at(fencing.time())
-        + (omitsCause ? "" : ", because " + fencing.reason());
+        + (omitsCause ? "" : ", because " + wording.glossary().past(fenced.node(), fencing.reason()));
   }
 
   String of(Moved moved) {
@@ -111,7 +111,7 @@ final class EventWording {
     return wording.is(Length.SHORTER)
         ? "it was there already, and " + wording.of(there.reason())
         : "it has been there since %s, and no other node is possible now: %s"
-            .formatted(Wording.date(there.time()), wording.of(there.reason()));
+            .formatted(wording.date(there.time()), wording.of(there.reason()));
   }
 
   String after(Reason event) {

@@ -2,6 +2,7 @@ package dev.drover.scheduler.explanation.reason;
 
 import static java.util.Map.entry;
 
+import dev.drover.scheduler.explanation.reason.Reason.Clarified;
 import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
 import dev.drover.scheduler.explanation.reason.Reason.About;
 import dev.drover.scheduler.explanation.reason.Reason.AfterEvent;
@@ -39,9 +40,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the words of earlier releases, which the expectations in users' scenarios quote. */
-public enum FormerWording {
-  RELEASE_0_4,
-  RELEASE_0_3,
+public enum FormerWording { RELEASE_0_6, RELEASE_0_4, RELEASE_0_3,
   RELEASE_0_2;
 
   /** The former words for one type of reason. They are null where today's apply. */
@@ -55,7 +54,9 @@ public enum FormerWording {
   /** The first row that has words for a reason counts. */
   private static final List<Row<?>> CLAUSES =
       List.of(
-          new Row<>(RELEASE_0_2, NeedsFencing.class, FormerWording::describeFencing),
+new Row<>(RELEASE_0_6, Clarified.class, (it, words) -> words.of(it.former())),
+new Row<>(RELEASE_0_6, About.class, FormerWording::describeSharedMove),
+new Row<>(RELEASE_0_2, NeedsFencing.class, FormerWording::describeFencing),
           new Row<>(
               RELEASE_0_2, WasFenced.class, (it, words) -> words.of(Topic.OFFLINE.of(it.node()))),
           new Row<>(
@@ -201,7 +202,7 @@ public enum FormerWording {
   /** Returns the sentence of an answer as it is today, in full, and in each earlier release. */
   public static Stream<String> sentences(Answer answer) {
     return Stream.concat(
-            Stream.of(Sentences.first(answer), Sentences.first(answer, RELEASE_0_4)),
+            Stream.of(Sentences.first(answer), Sentences.first(answer, Style.PLAIN), Sentences.first(answer, RELEASE_0_6), Sentences.first(answer, RELEASE_0_4)),
             Stream.concat(
                     Stream.of(Wording.FULL),
                     Stream.of(values()).map(release -> Wording.of(Wording.Length.FULL, release)))
@@ -233,7 +234,15 @@ public enum FormerWording {
         .orElse(null);
   }
 
-  private static String describeFencing(NeedsFencing fencing, Wording words) {
+  private static @Nullable String describeSharedMove(About about, Wording words) {
+ return switch (about.topic()) {
+  case UNIT_FAILED -> words.say("it or a colocated resource failed on %s", about.names());
+  case MOVED_BY_OPERATOR -> words.say("an operator moved it or a colocated resource from %s", about.names());
+  default -> null;
+ };
+}
+
+private static String describeFencing(NeedsFencing fencing, Wording words) {
     String need = words.say("%s {has|have} to be fenced", fencing.node());
     if (!fencing.isAwaited()) {
       return need + ", because " + fencing.reported();

@@ -83,6 +83,9 @@ final class ObstacleWording {
   }
 
   String of(Banned ban) {
+ if (wording.style().isPlain() && ban.effect() == Effect.BANS && isNoun(ban.reason()) && !isRule(ban.reason())) {
+   return wording.say("it cannot run on %s because of %s", ban.node(), wording.of(ban.reason()));
+ }
     return wording.of(ban.reason())
         + (isNoun(ban.reason()) ? " " : ", which ")
         + wording.say(Phrases.of(ban.effect()), ban.node());
@@ -224,14 +227,18 @@ final class ObstacleWording {
             && (about.topic() == Topic.QUOTED || about.topic() == Topic.RULE_APPLIES);
   }
 
-  String ownRule(OwnRule rule, Effect effect) {
+  private static boolean isRule(Reason reason) {
+ return reason.find(About.class).filter(about -> about.topic() == Topic.RULE_APPLIES).isPresent();
+}
+
+String ownRule(OwnRule rule, Effect effect) {
     Long until = rule.until();
     Reason event = rule.event();
     String text =
         wording.of(Topic.RULE.of(rule.rule()))
             + " "
             + wording.say(Phrases.of(effect), rule.node())
-            + (until == null ? "" : " until " + Wording.date(until));
+            + (until == null ? "" : " until " + wording.date(until));
     return Wording.note(text, wording.is(Length.SHORTEST) ? "" : rule.note())
         + (event == null || wording.is(Length.SHORTER) ? "" : ", because " + wording.of(event));
   }

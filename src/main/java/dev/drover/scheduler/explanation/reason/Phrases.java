@@ -69,7 +69,8 @@ final class Phrases {
       case MIGRATION_CYCLE -> "its live migration would wait for itself";
       case STOP_REQUIRED -> "the transition requires it";
       case EXTRA_COPY -> "another node runs it too, and that copy is kept";
-      case ONLY_NODE -> "there is no other node";
+      case MAY_BE_ACTIVE -> "an unfinished operation or migration may have left it active there";
+case ONLY_NODE -> "there is no other node";
       case ONLY_INSTANCE -> "it has no other instance";
       case ALL_INSTANCES_RUN -> "all its instances run";
       case INSTANCES_PER_NODE -> "no node may run more instances";
@@ -113,8 +114,11 @@ final class Phrases {
       case WAS_SHUT_DOWN -> "%s {was|were} shut down";
       case WAS_LOST -> "%s was lost";
       case WAS_PUT_INTO_STANDBY -> "%s was put into standby";
-      case UNIT_FAILED -> "it or a colocated resource failed on %s";
-      case MOVED_BY_OPERATOR -> "an operator moved it or a colocated resource from %s";
+      case UNIT_FAILED -> "a failure on %s";
+      case MOVED_BY_OPERATOR -> "an operator moved it from %s";
+case PROMOTED_BY_OPERATOR -> "an operator moved the promoted role to %s";
+case HAS_RETURNED -> "%s is back";
+case RESTART_PREVENTED -> "`on-fail: %s` prevents its restart";
       case RESERVED_FOR -> "it is reserved for %s";
       case NOT_OPTED_IN -> "no constraint allows it on %s";
       case STARTS_ON -> "it starts on %s now";
@@ -159,7 +163,11 @@ final class Phrases {
       case LEAVES_NO_PLACE -> "%1$s would leave %2$s no place";
       case SEPARATED -> "it cannot share a node with %2$s, which runs on %1$s";
       case FAILED_ON -> "%s failed on %s";
-      case TASK_FAILED -> "the %2$s of %1$s failed";
+      case MOVED_FROM -> "an operator moved %s from %s";
+case STANDBY_BY_RULE -> "%s {is|are} in standby because of the rule \"%s\"";
+case MAINTENANCE_BY_RULE -> "%s {is|are} in maintenance because of the rule \"%s\"";
+case NEEDED_DURING_WAIT -> "%2$s waits to take over %1$s, and needs it there meanwhile";
+case TASK_FAILED -> "the %2$s of %1$s failed";
       case GUEST_LOST -> "the guest node %s is lost, so %s has to be stopped first";
       case RAN_WITHOUT_TICKET ->
           "%s ran there when the ticket `%s` was revoked (loss-policy=fence)";

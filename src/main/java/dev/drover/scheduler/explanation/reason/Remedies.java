@@ -22,7 +22,7 @@ public final class Remedies {
   }
 
   /** Returns the advice to wait for the next attempt, whose time is in milliseconds since 1970. */
-  public static Remedy awaitAttempt(String resource, long time) {
-    return RemedyKind.AWAIT_ATTEMPT.of(resource, Wording.date(time));
+  public static Remedy awaitAttempt(String resource, long time, Style style) {
+    return RemedyKind.AWAIT_ATTEMPT.of(resource, style.time(time));
   }
 }

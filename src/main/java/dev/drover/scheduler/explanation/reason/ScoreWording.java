@@ -138,7 +138,7 @@ final class ScoreWording {
             .flatMap(factor -> withSeparation(factor, scores))
             .filter(
                 factor ->
-                    wording.former() != null || decisive.stream().noneMatch(factor::hasSameSource))
+                    wording.isBeforeRelease05() || decisive.stream().noneMatch(factor::hasSameSource))
             .toList();
     return ", because of "
         + list(decisive, unit)
@@ -174,7 +174,7 @@ final class ScoreWording {
 
   /** Earlier releases did not name this colocation. */
   private Optional<Factor> separationOf(Part part) {
-    return Optional.ofNullable(part.separation()).filter(found -> wording.former() == null);
+    return Optional.ofNullable(part.separation()).filter(found -> !wording.isBeforeRelease05());
   }
 
   /** Lists factors. The members of a group count as one, and so does the stickiness of all. */
@@ -201,9 +201,9 @@ final class ScoreWording {
   }
 
   /** Names a factor, and the resource that it belongs to unless that is obvious. */
-  private static String withOwner(Factor factor, String unit) {
+  private String withOwner(Factor factor, String unit) {
     boolean isObvious = factor.unit().equals(unit) || factor.origin() == Origin.AGENT;
-    return isObvious ? Phrases.of(factor) : Phrases.of(factor) + " for " + factor.unit();
+    return wording.glossary().of(factor) + (isObvious ? "" : " for " + factor.unit());
   }
 
   /** Returns a row of the table of a unit's scores. Its own members are named one by one. */
@@ -221,13 +221,12 @@ final class ScoreWording {
   }
 
   String describe(Factor factor, List<String> owners) {
-    if (owners.isEmpty()) {
-      return Phrases.of(factor);
+    if (owners.isEmpty()) { return wording.glossary().of(factor);
     }
     if (factor.isStickiness()) {
       return stickinessOf(factor, wording.list(owners));
     }
-    return Phrases.of(factor) + " for " + wording.list(owners);
+    return wording.glossary().of(factor) + " for " + wording.list(owners);
   }
 
   private static String stickinessOf(Factor factor, String owners) {

@@ -25,57 +25,65 @@ public final class Sentences {
   private static final int MAX_REMEMBERED_WORDS = 21;
 
   private static final int MAX_BRIEF_WORDS = 16;
+private static final int MAX_ACTION_WORDS = 26;
 
   private Sentences() {}
 
   /** Returns the first sentence of an answer, with as much detail as fits. */
-  public static String first(Answer answer) {
-    // The words that name a member's group must not displace a reason.
-    int maxWords = MAX_WORDS + countWords(answer.subject()) - 1;
-    return fit(wording -> wording.sentence(answer), maxWords) + ".";
-  }
+  public static String first(Answer answer) { return first(answer, Style.STABLE); }
+
+/** Returns the same in a style. */
+public static String first(Answer answer, Style style) {
+    return fit(wording -> wording.sentence(answer), maxWordsOf(answer), style) + "."; }
+
+private static int maxWordsOf(Answer answer) {
+// The words that name a member's group must not displace a reason.
+return MAX_WORDS + countWords(answer.subject()) - 1; }
 
   /** Returns the first sentence in the words of an earlier release. */
   static String first(Answer answer, FormerWording release) {
-    return fit(wording -> Wording.of(wording.length(), release).sentence(answer), MAX_WORDS) + ".";
+    int maxWords = release == FormerWording.RELEASE_0_6 ? maxWordsOf(answer) : MAX_WORDS;
+return fit(wording -> Wording.of(wording.length(), release).sentence(answer), maxWords, Style.STABLE) + ".";
   }
 
   /** Returns the same sentence without a limit; empty if the first sentence lacks nothing. */
-  public static Optional<String> inFull(Answer answer) {
-    return Optional.of(Wording.FULL.sentence(answer) + ".")
-        .filter(full -> !full.equals(first(answer)));
+  public static Optional<String> inFull(Answer answer, Style style) { return Optional.of(full(style).sentence(answer) + ".") .filter(full -> !full.equals(first(answer, style)));
   }
 
   /** Returns the part of the first sentence that gives the reason. */
-  public static String reasonOf(Answer answer) {
+  public static String reasonOf(Answer answer, Style style) {
     return fit(
         wording -> wording.of(answer.reason()),
-        MAX_WORDS - countWords(Wording.FULL.opening(answer)));
+        MAX_WORDS - countWords(Wording.FULL.opening(answer)), style);
   }
 
   /** Returns a clause with all details. */
   public static String clause(Reason reason) {
-    return Wording.FULL.of(reason);
-  }
+    return clause(reason, Style.STABLE); }
+
+/** Returns the same in a style. */
+public static String clause(Reason reason, Style style) { return full(style).of(reason); }
+
+/** Returns the plain reason of an action, for a row of a timeline. */
+public static String ofAction(Reason reason, Style style) { return fit(wording -> wording.of(reason), MAX_ACTION_WORDS, style); }
 
   /** Returns only the setting, rule or event that decided, for a cell of a table. */
   public static String brief(Reason reason) {
-    return fit(wording -> wording.summaries().brief(reason), MAX_BRIEF_WORDS);
+    return fit(wording -> wording.summaries().brief(reason), MAX_BRIEF_WORDS, Style.STABLE);
   }
 
   /** Returns a line with the reason for a resource's place. */
-  public static String about(String resource, Reason reason) {
-    return "%s: %s.".formatted(resource, fit(wording -> wording.of(reason), MAX_WORDS));
+  public static String about(String resource, Reason reason, Style style) {
+    return "%s: %s.".formatted(resource, fit(wording -> wording.of(reason), MAX_WORDS, style));
   }
 
   /** Returns a sentence about a past move or restart. */
-  public static String past(String subject, Moved moved) {
-    return Wording.FULL.events().past(subject, moved);
+  public static String past(String subject, Moved moved, Style style) { return full(style).events().past(subject, moved);
   }
 
   /** Returns a sentence about the last fencing of a node, with its result. */
-  public static String result(WasFenced fenced) {
-    return "%s; result: %s.".formatted(clause(fenced), fenced.fencing().result());
+  public static String result(WasFenced fenced, Style style) {
+    return "%s; result: %s.".formatted(clause(fenced, style), fenced.fencing().result());
   }
 
   /** Returns why a move or ban has no effect. */
@@ -96,7 +104,7 @@ public final class Sentences {
    * Returns words such as {@code because of the rule "…"}, which stay true when the reason is gone.
    */
   public static String toRemember(Reason reason) {
-    return fit(wording -> wording.summaries().toRemember(reason), MAX_REMEMBERED_WORDS);
+    return fit(wording -> wording.summaries().toRemember(reason), MAX_REMEMBERED_WORDS, Style.STABLE);
   }
 
   /**
@@ -104,13 +112,13 @@ public final class Sentences {
    *
    * @param owners the member that has this score for its group; empty if it is the subject's own
    */
-  public static List<ScorePart> rows(NodeScore score, List<String> owners) {
+  public static List<ScorePart> rows(NodeScore score, List<String> owners, Style style) {
     return score.parts().stream()
         .map(
             part ->
                 new ScorePart(
                     part.key(),
-                    new ScoreWording(Wording.FULL).describe(part, score.unit(), owners),
+                    full(style).scores().describe(part, score.unit(), owners),
                     part.score()))
         .toList();
   }
@@ -136,10 +144,10 @@ public final class Sentences {
   }
 
   /** Leaves out ever more details. Only very long names of rules and errors are cut off. */
-  private static String fit(Function<Wording, String> words, int maximum) {
+  private static String fit(Function<Wording, String> words, int maximum, Style style) {
     String text = "";
     for (Wording.Length length : Wording.Length.values()) {
-      text = words.apply(Wording.of(length, null));
+      text = words.apply(Wording.inStyle(length, style));
       if (countWords(text) <= maximum) {
         return text;
       }
@@ -150,7 +158,9 @@ public final class Sentences {
         + "…";
   }
 
-  private static int countWords(String text) {
+  private static Wording full(Style style) { return Wording.inStyle(Wording.Length.FULL, style); }
+
+private static int countWords(String text) {
     return text.strip().split("\\s+", -1).length;
   }
 }

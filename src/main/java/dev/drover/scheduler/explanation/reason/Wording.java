@@ -26,8 +26,7 @@ public final class Wording {
   static final Wording FULL = of(Length.FULL, null);
 
   private static final Pattern FORMS = Pattern.compile("\\{([^|}]*)\\|([^|}]*)(?:\\|([^}]*))?}");
-  private static final DateTimeFormatter DATE =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+  
 
   /** Lists how much is left out. The setting, event or rule that decided never is. */
   enum Length {
@@ -49,6 +48,7 @@ public final class Wording {
   }
 
   private final Length length;
+ private final Style style;
 
   /** The words of an earlier release; null for today's. */
   private final @Nullable FormerWording former;
@@ -60,19 +60,22 @@ public final class Wording {
   private final List<String> represented;
 
   private Wording(
-      Length length,
-      @Nullable FormerWording former,
-      String representative,
-      List<String> represented) {
-    this.length = length;
+      Length length, Style style, @Nullable FormerWording former, String representative, List<String> represented) { this.length = length; this.style = style;
     this.former = former;
     this.representative = representative;
     this.represented = represented;
   }
 
   static Wording of(Length length, @Nullable FormerWording former) {
-    return new Wording(length, former, "", List.of());
-  }
+    return new Wording(length, Style.STABLE, former, "", List.of()); }
+
+static Wording inStyle(Length length, Style style) { return new Wording(length, style, null, "", List.of()); }
+
+Style style() { return style; }
+
+Glossary glossary() { return new Glossary(this); }
+
+ActionWording actions() { return new ActionWording(this); }
 
   Length length() {
     return length;
@@ -116,8 +119,9 @@ public final class Wording {
   }
 
   boolean isBeforeRelease04() {
-    return former != null && former != FormerWording.RELEASE_0_4;
-  }
+    return former != null && former.compareTo(FormerWording.RELEASE_0_4) > 0; }
+
+boolean isBeforeRelease05() { return former != null && former.compareTo(FormerWording.RELEASE_0_4) >= 0; }
 
   String opening(Answer answer) {
     Object[] names = answer.names().stream().map(this::list).toArray();
@@ -144,15 +148,14 @@ public final class Wording {
   }
 
   Wording standingFor(String name, List<String> names) {
-    return new Wording(length, former, name, names);
+    return new Wording(length, style, former, name, names);
   }
 
   String at(long time) {
     return is(Length.SHORTEST) ? "" : " at " + date(time);
   }
 
-  static String date(long millis) {
-    return DATE.format(Instant.ofEpochMilli(millis));
+  String date(long millis) { return style.time(millis);
   }
 
   String say(String phrase, String name, Object... more) {
