@@ -183,6 +183,28 @@ Feature: Steps that pass without checking what they say
     # warning: did not attempt
     And the reason for "fence ash" contains "standby"
 
+  Scenario: A score that speaks against an action is not its reason
+    Given the cluster in "sticky.yaml"
+    When node "ash" loses power
+    # warning: in no reason for `start web on elm`
+    Then the reason for "start web on elm" contains "stickiness"
+    And the reason for "start web on elm" contains "ash was lost"
+    # warning: `on elm` is not checked
+    And the reason for "fence ash on elm" contains "does not answer"
+
+  Scenario: A setting follows an expectation
+    Given the cluster in "sticky.yaml"
+    Then "web" runs on "ash"
+    # warning: applies from the start
+    When the time is "2026-05-01T00:00:00Z"
+
+  Scenario: Machines know no instance numbers
+    Given the cluster in "sticky.yaml"
+    # warning: `Then "cache" runs nowhere`
+    Then "cache:0" runs nowhere
+    # warning: even while that instance runs
+    And "cache:1" does not run on "elm"
+
   Scenario: Unfencing
     Given the cluster in "database.yaml"
     # warning: `Then node "ash" was unfenced`

@@ -17,7 +17,8 @@ public final class DurationParser {
   static final long MAXIMUM_MILLIS = 4_294_967_295L;
 
   /** The same as a duration. */
-public static final Duration MAXIMUM = Duration.ofMillis(MAXIMUM_MILLIS);
+  public static final Duration MAXIMUM = Duration.ofMillis(MAXIMUM_MILLIS);
+
   private static final OptionalLong ZERO = OptionalLong.of(0);
 
   /** Any text may follow the unit, as in Pacemaker: {@code 10sec} begins with {@code 10s}. */

@@ -1,8 +1,8 @@
 package dev.drover.model;
 
-import java.util.Locale;
-import java.time.Instant;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
 
 /** Formats a time on the clock of a scenario. */
 public final class ElapsedTime {
@@ -11,6 +11,11 @@ public final class ElapsedTime {
   /** Returns the hours, minutes and seconds since a start. */
   public static String format(Instant start, Instant time) {
     Duration elapsed = Duration.between(start, time);
-    return String.format(Locale.ROOT, "%d:%02d:%02d", elapsed.toHours(), elapsed.toMinutesPart(), elapsed.toSecondsPart());
+    return String.format(
+        Locale.ROOT,
+        "%d:%02d:%02d",
+        elapsed.toHours(),
+        elapsed.toMinutesPart(),
+        elapsed.toSecondsPart());
   }
 }

@@ -121,7 +121,7 @@ final class IncrementalCompiler {
     List<CompiledRules> cached = List.of();
     CompiledRules compiled = CompiledRules.NONE;
     if (!edited.isEmpty() || !parts.declarationProblems().isEmpty()) {
-RuleCompiler.checkCount(parts.folder());
+      RuleCompiler.checkCount(parts.folder());
       COMPILE_LOCK.lock();
       try {
         cached =

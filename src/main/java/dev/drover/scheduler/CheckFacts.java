@@ -29,6 +29,7 @@ import dev.drover.scheduler.constraints.LocationFacts.LocationRuleContext;
 import dev.drover.scheduler.facts.DecisionInput;
 import dev.drover.scheduler.facts.NodeTable.NodeEntry;
 import dev.drover.scheduler.facts.PrimitiveDefinition;
+import dev.drover.scheduler.placement.UtilizationFacts;
 import dev.drover.scheduler.resources.ScheduledResource;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,6 +80,7 @@ final class CheckFacts {
       all.facts.add(StatedWitnesses.votersOf(state.configuration()));
     }
     all.addAgentsAndOperations();
+    all.facts.addAll(UtilizationFacts.of(input, now, type -> true));
     all.facts.addAll(FencingCheckFacts.of(state, input, now));
     all.facts.addAll(DiskCheckFacts.of(all.facts));
     state.configuration().nodes().forEach(all::addOverrides);

@@ -1,16 +1,15 @@
 package dev.drover.simulator;
 
-import dev.drover.model.plan.DecisionExplanation;
-import java.util.Objects;
-import dev.drover.model.status.InstanceName;
 import dev.drover.format.report.transition.ExplanationReport;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.Derivation;
 import dev.drover.model.plan.Decision.ResourcePlacement;
+import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.status.InstanceName;
 import dev.drover.rules.compiler.FormerNameFormatter;
 import dev.drover.scheduler.explanation.reason.FormerWording;
 import dev.drover.simulator.StepReport.DecisionRound;
@@ -23,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -159,18 +159,33 @@ public final class DecisionReasons {
   boolean containReason(String subject, String words) {
     FormerNameFormatter former = new FormerNameFormatter();
     Stream<String> reasons = reasonsFor(subject).stream().flatMap(former::inAllForms);
-    return anyContains(reasons, words) || anyContains(sentencesFor(subject), words) || anyContains(timelineReasonsFor(subject), words); }
+    return anyContains(reasons, words)
+        || anyContains(sentencesFor(subject), words)
+        || anyContains(timelineReasonsFor(subject), words);
+  }
 
-private Stream<String> timelineReasonsFor(String subject) {
- List<String> words = List.of(subject.strip().split("\\s+"));
- List<String> names = Stream.concat(words.stream(), ServiceNames.primitivesOf(configuration, subjectName(words))).toList();
- Predicate<Action> isMeant = action -> names.contains(InstanceName.primitiveOf(Objects.toString(action.resource(), String.valueOf(action.node()))))
-     && (words.size() == 1 || words.contains(action.task().text()) || action.resource() == null);
- return decisions.stream().flatMap(decision -> {
-   DecisionExplanation plain = decision.explanation().inPlainWords(null, List.of());
-   return decision.transition().executedActions().stream().filter(isMeant).flatMap(action -> plain.explainAction(action).stream());
- });
-}
+  private Stream<String> timelineReasonsFor(String subject) {
+    List<String> words = List.of(subject.strip().split("\\s+"));
+    List<String> names =
+        Stream.concat(words.stream(), ServiceNames.primitivesOf(configuration, subjectName(words)))
+            .toList();
+    Predicate<Action> isMeant =
+        action ->
+            names.contains(
+                    InstanceName.primitiveOf(
+                        Objects.toString(action.resource(), String.valueOf(action.node()))))
+                && (words.size() == 1
+                    || words.contains(action.task().text())
+                    || action.resource() == null);
+    return decisions.stream()
+        .flatMap(
+            decision -> {
+              DecisionExplanation plain = decision.explanation().inPlainWords(null, List.of());
+              return decision.transition().executedActions().stream()
+                  .filter(isMeant)
+                  .flatMap(action -> plain.explainAction(action).stream());
+            });
+  }
 
   /** Returns whether a reason contains the words, also in the wording of an earlier release. */
   public static boolean anyContains(Stream<String> reasons, String words) {

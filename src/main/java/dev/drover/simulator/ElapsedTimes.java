@@ -3,12 +3,9 @@ package dev.drover.simulator;
 import dev.drover.model.ElapsedTime;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.scenario.Expectation;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 
 /** Lists when the actions of a step began and ended, if the step expects something of the time. */
 public final class ElapsedTimes {

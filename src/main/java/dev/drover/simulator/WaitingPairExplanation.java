@@ -1,21 +1,21 @@
 package dev.drover.simulator;
 
-import dev.drover.model.plan.Decision;
-import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Explains the last decision of a member that waits for an operator. The rules do not know of that

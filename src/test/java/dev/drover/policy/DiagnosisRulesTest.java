@@ -54,6 +54,13 @@ class DiagnosisRulesTest {
         finds("node-standby END_STANDBY", mode("standby"), node("standbyOnFail")),
         finds("node-standby-after-failure REPAIR_AND_CLEAN_UP_NODE", node("standbyOnFail")),
         finds("node-maintenance END_NODE_MAINTENANCE", mode("maintenance")),
+        finds(
+            "node-standby REMOVE_CAUSE",
+            new ObservedMode("a", "standby", false, "", false, "Drain")),
+        finds(
+            "node-maintenance REMOVE_CAUSE",
+            new ObservedMode("a", "maintenance", true, "", false, "Rest")),
+        finds("fencing-pending RESTORE_QUORUM", cluster("noQuorum"), node(""), FENCING),
         finds("node-unhealthy SHOW_ATTRIBUTES", node("red")),
         finds("resource-unmanaged APPLY_CONFIGURATION", web("unmanaged")),
         finds("resource-pinned CLEAR_MOVES", move(false, false), move(true, true)),

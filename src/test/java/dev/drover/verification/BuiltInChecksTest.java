@@ -193,6 +193,15 @@ class BuiltInChecksTest {
           reports("quorum-ignored", "", "option: no-quorum-policy: ignore")
               .fixed()
               .butNot("option: no-quorum-policy: freeze"),
+          reports("quorum-ignored", "", "option: no-quorum-policy: ignore", "witnesses: []")
+              .fixed(),
+          reports(
+                  "setting-without-effect",
+                  "web",
+                  "critical: true}, => critical: true}, utilization: {cpu: 1},")
+              .unless("option: placement-strategy: utilization"),
+          reports("setting-without-effect", "a", "  a:\n =>   a: {utilization: {cpu: 1}}\n")
+              .unless("option: placement-strategy: utilization"),
           reports("startup-probes-disabled", "", "option: enable-startup-probes: false").fixed(),
           reports("startup-fencing-disabled", "", "option: startup-fencing: false").fixed(),
           reports("fencing-not-awaited", "web", ofWeb("requires: quorum")).fixed(),

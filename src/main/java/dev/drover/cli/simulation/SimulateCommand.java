@@ -124,8 +124,11 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
           "Show a scenario or a cluster file as a short timeline with reasons and downtimes. This is the default on a terminal, where --output-as=text shows the full report.")
   private boolean timeline;
 
-@Option(names = "--show-startup", description = "Show the timeline with each action of an uneventful start-up, which otherwise takes one line.")
-private boolean showsStartup;
+  @Option(
+      names = "--show-startup",
+      description =
+          "Show the timeline with each action of an uneventful start-up, which otherwise takes one line.")
+  private boolean showsStartup;
 
   @Option(
       names = {"-t", "--set-datetime"},
@@ -252,7 +255,9 @@ private boolean showsStartup;
     if (outputFolder != null) {
       rejectOptions("--output-dir", SAVE_OPTIONS);
     }
-    if (timeline || showsStartup) { rejectOptions(timeline ? "--timeline" : "--show-startup", REPORT_OPTIONS); }
+    if (timeline || showsStartup) {
+      rejectOptions(timeline ? "--timeline" : "--show-startup", REPORT_OPTIONS);
+    }
     if (outputFormat == SimulationFormat.HTML) {
       rejectOptions("--output-as=html", Set.of("--run"));
     }
@@ -289,7 +294,8 @@ private boolean showsStartup;
     }
     Path path = paths.isEmpty() ? null : paths.get(0);
     String option = at == null ? String.valueOf(path) : "--at";
-    rejectOptions(option, Set.of("--profile", "--output-dir", "--scenario", "--timeline", "--show-startup"));
+    rejectOptions(
+        option, Set.of("--profile", "--output-dir", "--scenario", "--timeline", "--show-startup"));
     if (scenarioFile != null) {
       Stream.of(CLUSTER_OPTIONS, SAVE_OPTIONS, Set.of("--set-datetime", "--output-as", "--explain"))
           .forEach(options -> rejectOptions("--save-scenario", options));
@@ -318,7 +324,8 @@ private boolean showsStartup;
   private SimulationRunner createRunner(Supplier<Scheduler> scheduler) {
     boolean isOnTerminal =
         outputFolder == null && spec.commandLine().getOut() instanceof TerminalWriter;
-    boolean asTimeline = timeline || showsStartup || (isOnTerminal && givenOptions(REPORT_OPTIONS).isEmpty());
+    boolean asTimeline =
+        timeline || showsStartup || (isOnTerminal && givenOptions(REPORT_OPTIONS).isEmpty());
     return new SimulationRunner(
         scheduler,
         rulesFolder,

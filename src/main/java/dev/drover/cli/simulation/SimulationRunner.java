@@ -1,8 +1,5 @@
 package dev.drover.cli.simulation;
 
-import dev.drover.model.plan.DecisionExplanation;
-import dev.drover.simulator.page.TextDecision;
-import dev.drover.simulator.page.ScenarioNarrator;
 import dev.drover.change.FileStore;
 import dev.drover.cli.common.HistoryReport;
 import dev.drover.cli.common.SimulationInput;
@@ -15,14 +12,17 @@ import dev.drover.format.report.DecisionJson;
 import dev.drover.format.report.StoppedResourceReport;
 import dev.drover.format.report.transition.ExplanationReport;
 import dev.drover.format.report.transition.ScoreReport;
+import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.status.ClusterState;
 import dev.drover.recording.RecordingSummary;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.cluster.PairObstacle;
+import dev.drover.simulator.page.ScenarioNarrator;
 import dev.drover.simulator.page.SimulationPage;
 import dev.drover.simulator.page.SimulationPage.PageSource;
+import dev.drover.simulator.page.TextDecision;
 import dev.drover.simulator.page.TextTimeline;
 import dev.drover.simulator.preview.SimulatedDecision;
 import dev.drover.simulator.preview.StatusInjections.UnknownNameException;
@@ -54,7 +54,9 @@ final class SimulationRunner {
       boolean carryOut,
       boolean showScores,
       boolean explain,
-      boolean timeline, boolean showsStartup, SimulationFormat format,
+      boolean timeline,
+      boolean showsStartup,
+      SimulationFormat format,
       boolean isStrict) {}
 
   /**
@@ -75,10 +77,25 @@ final class SimulationRunner {
       boolean expectationsHold,
       @Nullable SimulatedDecision simulatedDecision,
       List<String> warnings,
-      List<String> clusterWarnings, boolean isShortReport) {
-Result(String text, Supplier<String> stoppedResources, boolean expectationsHold, @Nullable SimulatedDecision simulatedDecision, List<String> warnings, List<String> clusterWarnings) {
-this(text, stoppedResources, expectationsHold, simulatedDecision, warnings, clusterWarnings, false); }
-}
+      List<String> clusterWarnings,
+      boolean isShortReport) {
+    Result(
+        String text,
+        Supplier<String> stoppedResources,
+        boolean expectationsHold,
+        @Nullable SimulatedDecision simulatedDecision,
+        List<String> warnings,
+        List<String> clusterWarnings) {
+      this(
+          text,
+          stoppedResources,
+          expectationsHold,
+          simulatedDecision,
+          warnings,
+          clusterWarnings,
+          false);
+    }
+  }
 
   private final Supplier<Scheduler> schedulerSupplier;
   private final @Nullable Path rulesFolder;
@@ -217,14 +234,30 @@ this(text, stoppedResources, expectationsHold, simulatedDecision, warnings, clus
     SimulatedDecision simulated = Objects.requireNonNull(result.simulatedDecision);
     PairObstacle.ignoredBy(simulated.decision(), simulated.state())
         .ifPresent(obstacle -> warnings.add(file + ": " + obstacle.caveat()));
-boolean isShort = outputOptions.timeline && isText() && !input.isCib() && outputOptions.carryOut && !outputOptions.showScores;
-return isShort ? shorten(result, simulated) : result; }
+    boolean isShort =
+        outputOptions.timeline
+            && isText()
+            && !input.isCib()
+            && outputOptions.carryOut
+            && !outputOptions.showScores;
+    return isShort ? shorten(result, simulated) : result;
+  }
 
-/** Replaces the report in Pacemaker's layout by the actions and their reasons. */
-private static Result shorten(Result full, SimulatedDecision simulated) {
- DecisionExplanation after = Objects.requireNonNull(simulated.decisionAfter()).explanation().inPlainWords(null, List.of());
- return new Result(TextDecision.of(simulated), () -> StoppedResourceReport.of(after.stoppedResources()), true, simulated, full.warnings, full.clusterWarnings, true);
-}
+  /** Replaces the report in Pacemaker's layout by the actions and their reasons. */
+  private static Result shorten(Result full, SimulatedDecision simulated) {
+    DecisionExplanation after =
+        Objects.requireNonNull(simulated.decisionAfter())
+            .explanation()
+            .inPlainWords(null, List.of());
+    return new Result(
+        TextDecision.of(simulated),
+        () -> StoppedResourceReport.of(after.stoppedResources()),
+        true,
+        simulated,
+        full.warnings,
+        full.clusterWarnings,
+        true);
+  }
 
   private Result simulateState(
       String name,
@@ -361,9 +394,11 @@ private static Result shorten(Result full, SimulatedDecision simulated) {
   }
 
   /** Returns why resources do not run at the end of a scenario, as each partition sees it. */
-private String describeStoppedResources(Scenario scenario, List<StepReport> steps) {
-StepReport step = steps.get(steps.size() - 1);
-if (outputOptions.timeline) { return new ScenarioNarrator(scenario, steps).describeStoppedResources(step); }
+  private String describeStoppedResources(Scenario scenario, List<StepReport> steps) {
+    StepReport step = steps.get(steps.size() - 1);
+    if (outputOptions.timeline) {
+      return new ScenarioNarrator(scenario, steps).describeStoppedResources(step);
+    }
     return StoppedResourceReport.of(
         step.views().stream()
             .flatMap(view -> view.decision().explanation().stoppedResources().stream())

@@ -1,8 +1,5 @@
 package dev.drover.cli.simulation;
 
-import java.util.ArrayList;
-import dev.drover.simulator.StepReport;
-import dev.drover.simulator.page.ScenarioNarrator;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.HistoryReport;
@@ -28,8 +25,10 @@ import dev.drover.recording.RecordingFolder;
 import dev.drover.recording.RecordingSummary;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
+import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.PairObstacle;
+import dev.drover.simulator.page.ScenarioNarrator;
 import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.simulator.preview.TransitionPreview;
 import dev.drover.simulator.scenario.Scenario;
@@ -39,6 +38,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -103,7 +103,8 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
 
   @Option(
       names = "--full",
-      description = "Also show the last moves, the scores, the tree of rules, and the downtimes of a scenario; implied by JSON.")
+      description =
+          "Also show the last moves, the scores, the tree of rules, and the downtimes of a scenario; implied by JSON.")
   private boolean isFull;
 
   @Mixin private ScenarioSelection selection = new ScenarioSelection();
@@ -193,7 +194,10 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
     SubjectExplanation explanation =
         DecisionTimeLimit.decideOffline(
             () ->
-                explanationOf(forOutput(loaded.scheduler().decide(loaded.recording().state(), loaded.time()), List.of())));
+                explanationOf(
+                    forOutput(
+                        loaded.scheduler().decide(loaded.recording().state(), loaded.time()),
+                        List.of())));
     if (output.isJson()) {
       print(
           JsonObjectWriter.toJsonWithInlineLists(
@@ -266,21 +270,27 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
   }
 
   /** Explains the end of some steps, as each partition sees it. */
-private void explain(Scenario scenario, List<StepReport> steps, StatePositionFinder positions) {
- ScenarioNarrator narrator = new ScenarioNarrator(scenario, steps);
- List<PartitionView> views = steps.get(steps.size() - 1).views();
- for (PartitionView view : views) {
-  if (views.size() > 1) { print(ScenarioNarrator.introduceView(view.members()) + ":"); }
-  print(output.isJson() ? view.decision() : narrator.inPlainWords(view.decision()), positions);
- }
- if (form() == ReportForm.TEXT) { print("\nDowntime: " + ScenarioNarrator.describeDowntime(steps)); }
-}
+  private void explain(Scenario scenario, List<StepReport> steps, StatePositionFinder positions) {
+    ScenarioNarrator narrator = new ScenarioNarrator(scenario, steps);
+    List<PartitionView> views = steps.get(steps.size() - 1).views();
+    for (PartitionView view : views) {
+      if (views.size() > 1) {
+        print(ScenarioNarrator.introduceView(view.members()) + ":");
+      }
+      print(output.isJson() ? view.decision() : narrator.inPlainWords(view.decision()), positions);
+    }
+    if (form() == ReportForm.TEXT) {
+      print("\nDowntime: " + ScenarioNarrator.describeDowntime(steps));
+    }
+  }
 
-private Decision forOutput(Decision decision, List<Decision> earlier) {
- return output.isJson() ? decision : decision.withExplanation(decision.explanation().inPlainWords(null, earlier));
-}
+  private Decision forOutput(Decision decision, List<Decision> earlier) {
+    return output.isJson()
+        ? decision
+        : decision.withExplanation(decision.explanation().inPlainWords(null, earlier));
+  }
 
-/**
+  /**
    * Returns the decision to explain. If nothing is known to have run, as with a cluster file, it is
    * the one after everything has started.
    */
@@ -289,15 +299,18 @@ private Decision forOutput(Decision decision, List<Decision> earlier) {
     Decision decision = scheduler.decide(state, now);
     boolean hasHistory =
         state.status().nodes().stream().anyMatch(node -> !node.history().isEmpty());
-    if (hasHistory) { return forOutput(decision, List.of());
+    if (hasHistory) {
+      return forOutput(decision, List.of());
     }
     ClusterState ready = HandoverPreview.afterWaits(state, decision);
     Decision starts = ready.equals(state) ? decision : scheduler.decide(ready, now);
-    return forOutput(scheduler.decide(TransitionPreview.create(ready, starts, List.of(), now).stateAfter(), now), List.of(starts));
+    return forOutput(
+        scheduler.decide(TransitionPreview.create(ready, starts, List.of(), now).stateAfter(), now),
+        List.of(starts));
   }
 
   /** Simulates a scenario until the end of the selected step. */
-private List<StepReport> simulate(Scheduler scheduler, Scenario scenario) {
+  private List<StepReport> simulate(Scheduler scheduler, Scenario scenario) {
     int count = scenario.steps().size();
     int last = stepNumber == null ? count : stepNumber;
     if (last < 1 || last > count) {

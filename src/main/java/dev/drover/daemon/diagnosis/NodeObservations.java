@@ -1,14 +1,11 @@
 package dev.drover.daemon.diagnosis;
 
-import dev.drover.model.fact.ValueParser;
-import dev.drover.model.config.SettingSet;
-import java.util.stream.Stream;
-import java.util.Map;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.model.NodeKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.MigrationPhase;
+import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.ObservedAutostart;
 import dev.drover.model.fact.ObservedCluster;
 import dev.drover.model.fact.ObservedDeparture;
@@ -16,6 +13,7 @@ import dev.drover.model.fact.ObservedFencing;
 import dev.drover.model.fact.ObservedMode;
 import dev.drover.model.fact.ObservedNode;
 import dev.drover.model.fact.StartsAtBoot;
+import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.plan.Decision;
@@ -28,8 +26,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Describes the cluster and its nodes to the rules that find problems. */
 final class NodeObservations {
@@ -95,20 +95,29 @@ final class NodeObservations {
       addDeparture(node);
     }
     // A failure has a problem of its own, and no attribute ends its standby.
-if (node.standby() && (!node.standbyOnFail() || hasStandbyAttribute(name))) {
+    if (node.standby() && (!node.standbyOnFail() || hasStandbyAttribute(name))) {
       addMode(
           name,
           "standby",
           decision.explanation().defeatedRequests().stream()
-              .anyMatch(request -> request.node().equals(name)), decision.explanation().findStandbyRule(name)); }
+              .anyMatch(request -> request.node().equals(name)),
+          decision.explanation().findStandbyRule(name));
+    }
     if (node.maintenance()) {
-      addMode(name, "maintenance", false, decision.explanation().findMaintenanceRule(name)); } }
+      addMode(name, "maintenance", false, decision.explanation().findMaintenanceRule(name));
+    }
+  }
 
-private boolean hasStandbyAttribute(String node) {
- Stream<Map<String, String>> configured = observation.state().configuration().nodes().stream().filter(each -> each.name().equals(node)).map(each -> SettingSet.combine(each.attributes()));
- return Stream.concat(configured, observation.state().status().findNode(node).map(NodeState::attributes).stream())
-   .anyMatch(attributes -> ValueParser.isTrue(attributes.getOrDefault("standby", "")));
-}
+  private boolean hasStandbyAttribute(String node) {
+    Stream<Map<String, String>> configured =
+        observation.state().configuration().nodes().stream()
+            .filter(each -> each.name().equals(node))
+            .map(each -> SettingSet.combine(each.attributes()));
+    return Stream.concat(
+            configured,
+            observation.state().status().findNode(node).map(NodeState::attributes).stream())
+        .anyMatch(attributes -> ValueParser.isTrue(attributes.getOrDefault("standby", "")));
+  }
 
   private Optional<String> findFencingError(String node) {
     Optional<FencingReportEntry> last =
@@ -142,7 +151,8 @@ private boolean hasStandbyAttribute(String node) {
             node.leftRunningCondition() == RecoveryWaitCondition.RETURN_OR_CONFIRMATION));
   }
 
-  private void addMode(String node, String attribute, boolean keepsResources, Optional<String> rule) {
+  private void addMode(
+      String node, String attribute, boolean keepsResources, Optional<String> rule) {
     Optional<ConfigurationOverride> override =
         observation.findOverride(ConfigurationOverride.Kind.NODE_ATTRIBUTE, node, attribute);
     facts.add(
@@ -150,6 +160,8 @@ private boolean hasStandbyAttribute(String node) {
             node,
             attribute,
             override.isPresent(),
-            override.map(ClusterObservation::since).orElse(""), keepsResources, rule.orElse("")));
+            override.map(ClusterObservation::since).orElse(""),
+            keepsResources,
+            rule.orElse("")));
   }
 }

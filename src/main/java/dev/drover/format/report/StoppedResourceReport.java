@@ -14,10 +14,12 @@ public final class StoppedResourceReport {
   private StoppedResourceReport() {}
 
   /** Writes a section with a sentence for each reason; an empty text if all resources run. */
-  public static String of(List<StoppedResource> stopped) { return of("Not Running", stopped); }
+  public static String of(List<StoppedResource> stopped) {
+    return of("Not Running", stopped);
+  }
 
-/** Writes the same below another heading. */
-public static String of(String heading, List<StoppedResource> stopped) {
+  /** Writes the same below another heading. */
+  public static String of(String heading, List<StoppedResource> stopped) {
     Map<String, List<StoppedResource>> byReason = new LinkedHashMap<>();
     for (StoppedResource resource : stopped) {
       byReason.computeIfAbsent(resource.sentenceFor(""), reason -> new ArrayList<>()).add(resource);

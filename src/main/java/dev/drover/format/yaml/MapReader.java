@@ -1,7 +1,7 @@
 package dev.drover.format.yaml;
 
-import dev.drover.format.Prose;
 import dev.drover.format.OptionDefinition.OptionType;
+import dev.drover.format.Prose;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.DurationParser;
@@ -26,7 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class MapReader {
   /** Valid names, which CIBs, log lines and command lines can contain without quotes. */
   private static final int MAX_NAME_LENGTH = 200;
-private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0," + (MAX_NAME_LENGTH - 1) + "}");
+
+  private static final Pattern NAME =
+      Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0," + (MAX_NAME_LENGTH - 1) + "}");
 
   /** Excludes the text after a unit that {@link DurationParser} ignores. */
   private static final Pattern DURATION =
@@ -242,8 +244,11 @@ private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{
 
   void checkName(String name, TextPosition position) {
     if (name.length() > MAX_NAME_LENGTH) {
-problems.add(position, new Prose("a name of " + name.length() + " characters"), "at most " + MAX_NAME_LENGTH);
-} else if (!name.isEmpty() && !NAME.matcher(name).matches()) {
+      problems.add(
+          position,
+          new Prose("a name of " + name.length() + " characters"),
+          "at most " + MAX_NAME_LENGTH);
+    } else if (!name.isEmpty() && !NAME.matcher(name).matches()) {
       problems.add(
           position,
           name,

@@ -41,10 +41,16 @@ public record ConfiguredAgent(
    * IPaddr2}.
    */
   public boolean isAddress() {
-    return ADDRESS_AGENTS.contains(type); }
+    return ADDRESS_AGENTS.contains(type);
+  }
 
-/** Whether the agent or unit is named after a common proxy, such as {@code haproxy} or {@code nginx}. */
-public boolean isKnownProxy() { return type.matches("(haproxy|nginx|envoy|traefik)(\\.service)?"); }
+  /**
+   * Whether the agent or unit is named after a common proxy, such as {@code haproxy} or {@code
+   * nginx}.
+   */
+  public boolean isKnownProxy() {
+    return type.matches("(haproxy|nginx|envoy|traefik)(\\.service)?");
+  }
 
   /**
    * Whether the agent is {@code check:node}, or its name begins with {@code ocf:pacemaker:Health}.

@@ -15,10 +15,20 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.DIAGNOSE)
 public record ObservedMode(
-    String nodeName, String attribute, boolean byCommand, String since, boolean keepsResources, String ownRule) {
-/** Creates a mode that no rule of a user has caused. */
-public ObservedMode(String nodeName, String attribute, boolean byCommand, String since, boolean keepsResources) { this(nodeName, attribute, byCommand, since, keepsResources, ""); }
+    String nodeName,
+    String attribute,
+    boolean byCommand,
+    String since,
+    boolean keepsResources,
+    String ownRule) {
+  /** Creates a mode that no rule of a user has caused. */
+  public ObservedMode(
+      String nodeName, String attribute, boolean byCommand, String since, boolean keepsResources) {
+    this(nodeName, attribute, byCommand, since, keepsResources, "");
+  }
 
-/** The rule that causes it, as words after a space; empty if there is none. */
-public String cause() { return ownRule.isEmpty() ? "" : " because of the rule \"" + ownRule + "\""; }
+  /** The rule that causes it, as words after a space; empty if there is none. */
+  public String cause() {
+    return ownRule.isEmpty() ? "" : " because of the rule \"" + ownRule + "\"";
+  }
 }

@@ -1,13 +1,13 @@
 package dev.drover.model.plan;
 
-import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Explains a decision. Nothing is computed before somebody asks. */
 public interface DecisionExplanation {
@@ -100,7 +100,8 @@ public interface DecisionExplanation {
   }
 
   /**
-   * Returns this explanation in the words for a terminal or a page. JSON keeps the words that programs know.
+   * Returns this explanation in the words for a terminal or a page. JSON keeps the words that
+   * programs know.
    *
    * @param start the time from which a scenario counts; null to show dates
    * @param earlier the decisions that are known to have led to this one, oldest first

@@ -2,11 +2,11 @@ package dev.drover.rules.compiler;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.compiler.FormerNameReplacer.FormerNameUse;
 import dev.drover.rules.compiler.RuleParts.Part;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
+import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
 import dev.drover.rules.source.TaskConstants;
@@ -172,10 +172,16 @@ public final class RuleCompiler {
    *
    * @throws InvalidRulesException with all problems that were found
    */
-  public static void checkNames(RuleFolder folder) { InvalidRulesException.throwIfAny(RuleLint.checkUniqueNames(folder)); }
+  public static void checkNames(RuleFolder folder) {
+    InvalidRulesException.throwIfAny(RuleLint.checkUniqueNames(folder));
+  }
 
-/** Rejects too many rules before any time is spent on them. */
-public static void checkCount(RuleFolder folder) { if (RuleCatalogue.of(folder).rules().size() > MAX_RULES) { checkNames(folder); } }
+  /** Rejects too many rules before any time is spent on them. */
+  public static void checkCount(RuleFolder folder) {
+    if (RuleCatalogue.of(folder).rules().size() > MAX_RULES) {
+      checkNames(folder);
+    }
+  }
 
   /**
    * Replaces the former names of facts by the current ones and the constants of tasks by their

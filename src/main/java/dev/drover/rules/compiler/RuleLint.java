@@ -188,8 +188,12 @@ final class RuleLint {
     return problems;
   }
 
-private static String describeCount(List<RuleDescription> rules) {
- long own = rules.stream().filter(RuleDescription::isFromPolicy).count();
- return rules.size() + " rules" + (own == 0 ? "" : " (%d of the policy, and %d built-in ones)".formatted(own, rules.size() - own));
-}
+  private static String describeCount(List<RuleDescription> rules) {
+    long own = rules.stream().filter(RuleDescription::isFromPolicy).count();
+    return rules.size()
+        + " rules"
+        + (own == 0
+            ? ""
+            : " (%d of the policy, and %d built-in ones)".formatted(own, rules.size() - own));
+  }
 }

@@ -1,33 +1,33 @@
 package dev.drover.scheduler.explanation;
 
-import dev.drover.model.plan.SubjectExplanation.ScorePart;
-import dev.drover.scheduler.explanation.reason.Sentences;
-import dev.drover.scheduler.explanation.reason.NodeScore;
-import dev.drover.model.fact.RunningAlternative;
-import dev.drover.model.fact.DeferredDisplacement;
-import dev.drover.model.status.OperationRecord;
-import dev.drover.model.status.NodeFlag;
-import dev.drover.model.fact.MoveCause;
-import dev.drover.model.Role;
 import dev.drover.model.ResourceKind;
-import dev.drover.model.plan.ResourceAssessment;
-import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.Role;
+import dev.drover.model.fact.DeferredDisplacement;
+import dev.drover.model.fact.MoveCause;
+import dev.drover.model.fact.RunningAlternative;
 import dev.drover.model.plan.Action;
+import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.plan.SubjectExplanation.ScorePart;
+import dev.drover.model.status.NodeFlag;
+import dev.drover.model.status.OperationRecord;
 import dev.drover.model.task.Task;
-import dev.drover.scheduler.explanation.reason.Reason.Condition;
-import dev.drover.scheduler.explanation.reason.Reason.Topic;
-import dev.drover.scheduler.explanation.reason.Reason.Relation;
-import dev.drover.scheduler.explanation.reason.Reason.ChangeKind;
-import dev.drover.scheduler.explanation.reason.Reason.Moved;
+import dev.drover.scheduler.explanation.reason.NodeScore;
 import dev.drover.scheduler.explanation.reason.Reason;
+import dev.drover.scheduler.explanation.reason.Reason.ChangeKind;
+import dev.drover.scheduler.explanation.reason.Reason.Condition;
+import dev.drover.scheduler.explanation.reason.Reason.Moved;
+import dev.drover.scheduler.explanation.reason.Reason.Relation;
+import dev.drover.scheduler.explanation.reason.Reason.Topic;
+import dev.drover.scheduler.explanation.reason.Sentences;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.function.Predicate;
-import java.time.Duration;
-import java.util.Objects;
-import java.util.Set;
-import java.util.Optional;
-import java.util.List;
 
 /** Explains why an action happens: which change it is part of, and what has caused that. */
 final class ActionExplainer {
@@ -49,7 +49,9 @@ final class ActionExplainer {
     }
     return resource == null
         ? context.nodeNamed(node).flatMap(target -> explain(action.task().known(), target))
-        : context.primitivesNamed(resource).stream().findFirst().flatMap(primitive -> explain(action.task().known(), primitive, node));
+        : context.primitivesNamed(resource).stream()
+            .findFirst()
+            .flatMap(primitive -> explain(action.task().known(), primitive, node));
   }
 
   private Optional<Reason> explain(Task task, NodeAssessment node) {
@@ -65,7 +67,8 @@ final class ActionExplainer {
     return switch (task) {
       case START, MIGRATE_FROM -> Optional.of(explainStart(primitive, node));
       case STOP, MIGRATE_TO -> Optional.of(explainStop(primitive, node));
-      case PROMOTE -> findPromotion(primitive, node).map(choice -> explainPromotion(primitive, node, choice));
+      case PROMOTE ->
+          findPromotion(primitive, node).map(choice -> explainPromotion(primitive, node, choice));
       case DEMOTE -> Optional.of(explainDemotion(primitive, node));
       default -> primitive.removed() ? Optional.of(Condition.REMOVED) : Optional.empty();
     };
@@ -83,10 +86,15 @@ final class ActionExplainer {
     Optional<Moved> departure = context.past.findDeparture(primitive, Role.STARTED);
     return findWaitingResource(primitive, node)
         .or(() -> departure.flatMap(left -> explainArrival(primitive, left, node)))
-        .or(() -> findLastFailure(primitive, node).map(failure -> ChangeKind.RESTARTS.of(node, failure)))
-        .orElseGet(() -> root.kind() == ResourceKind.CLONE
-            ? Topic.LACKS_INSTANCE.of(root.id())
-            : ChangeKind.STARTS.of(node, explainPlace(primitive, node)));
+        .or(
+            () ->
+                findLastFailure(primitive, node)
+                    .map(failure -> ChangeKind.RESTARTS.of(node, failure)))
+        .orElseGet(
+            () ->
+                root.kind() == ResourceKind.CLONE
+                    ? Topic.LACKS_INSTANCE.of(root.id())
+                    : ChangeKind.STARTS.of(node, explainPlace(primitive, node)));
   }
 
   /** Explains the start of a primitive that an earlier transition has taken off its node. */
@@ -97,7 +105,7 @@ final class ActionExplainer {
       return Optional.of(ChangeKind.MOVES_FROM.of(source, event));
     }
     if (hasJustReturned(primitive, source, node)) {
-      return Optional.of(ChangeKind.RESTARTS.of(node, Topic.HAS_RETURNED.of(node)));
+      return Optional.of(ChangeKind.RESUMES.of(node, Topic.HAS_RETURNED.of(node)));
     }
     return source.equals(node)
         ? Optional.empty()
@@ -105,21 +113,38 @@ final class ActionExplainer {
   }
 
   private boolean hasJustReturned(ResourceAssessment primitive, String source, String node) {
-    long joined = context.nodeNamed(node).flatMap(context::reportOf).map(report -> report.get(NodeFlag.JOINED_AT, 0L)).orElse(0L);
-    long stopped = findLastOperation(primitive, source, each -> each.operation() == Task.STOP).map(stop -> stop.lastChange() * 1000).orElse(0L);
+    long joined =
+        context
+            .nodeNamed(node)
+            .flatMap(context::reportOf)
+            .map(report -> report.get(NodeFlag.JOINED_AT, 0L))
+            .orElse(0L);
+    long stopped =
+        findLastOperation(primitive, source, each -> each.operation() == Task.STOP)
+            .map(stop -> stop.lastChange() * 1000)
+            .orElse(0L);
     return joined > stopped && joined > context.trace.now().minus(JUST_NOW).toEpochMilli();
   }
 
   /** Returns the failure since which a primitive has not started on a node. */
   private Optional<Reason> findLastFailure(ResourceAssessment primitive, String node) {
-    return findLastOperation(primitive, node, OperationRecord::hasFailed)
-        .filter(failed -> findLastOperation(primitive, node, each -> each.operation() == Task.START && each.callId() > failed.callId()).isEmpty())
+    return findLastOperation(primitive, node, FactExplainer::isFailure)
+        .filter(
+            failed ->
+                findLastOperation(
+                        primitive,
+                        node,
+                        each -> each.operation() == Task.START && each.callId() > failed.callId())
+                    .isEmpty())
         .flatMap(failed -> context.nodeNamed(node))
         .flatMap(found -> context.facts.findFailure(primitive.id(), found.id()));
   }
 
-  private Optional<OperationRecord> findLastOperation(ResourceAssessment primitive, String node, Predicate<OperationRecord> test) {
-    return context.nodeNamed(node).flatMap(found -> context.findLastOperation(primitive.id(), found.id(), test));
+  private Optional<OperationRecord> findLastOperation(
+      ResourceAssessment primitive, String node, Predicate<OperationRecord> test) {
+    return context
+        .nodeNamed(node)
+        .flatMap(found -> context.findLastOperation(primitive.id(), found.id(), test));
   }
 
   private Reason explainStop(ResourceAssessment primitive, String node) {
@@ -133,14 +158,19 @@ final class ActionExplainer {
     if (next != null && !primitive.activeOn().contains(next)) {
       return ChangeKind.MOVES_TO.of(next, explainMove(primitive, node, next));
     }
-    ChangeKind kind = node.equals(next) && context.findAction(primitive.id(), Task.START).isPresent() ? ChangeKind.RESTARTS : ChangeKind.ENDS;
+    ChangeKind kind =
+        node.equals(next) && context.findAction(primitive.id(), Task.START).isPresent()
+            ? ChangeKind.RESTARTS
+            : ChangeKind.ENDS;
     return kind.of(node, explainDeparture(primitive, Role.STARTED, node));
   }
 
   /** A primitive's own failure stops it, whatever keeps it from starting again. */
   private Reason explainDeparture(ResourceAssessment primitive, Role role, String node) {
     Reason reason = new ResourceExplainer(context, primitive.id()).explainDeparture(role, node);
-    return context.active.findFailure(primitive)
+    return context
+        .active
+        .findFailure(primitive)
         .filter(failure -> failure.node().equals(node) && reason.find(Reason.Via.class).isPresent())
         .map(Reason.class::cast)
         .orElseGet(() -> context.relatedRules.addTo(reason));
@@ -150,7 +180,11 @@ final class ActionExplainer {
     return findLoss(primitive, source)
         .or(() -> findWaitingResource(primitive, target))
         .or(() -> findFailedInstance(primitive, source))
-        .orElseGet(() -> context.relatedRules.addTo(ResourceExplainer.selectFor(source, context.placements.explain(primitive, target))));
+        .orElseGet(
+            () ->
+                context.relatedRules.addTo(
+                    ResourceExplainer.selectFor(
+                        source, context.placements.explain(primitive, target))));
   }
 
   private Optional<Reason> findLoss(ResourceAssessment primitive, String node) {
@@ -163,7 +197,10 @@ final class ActionExplainer {
     return context.relatedRules.addTo(context.placements.explain(primitive, node));
   }
 
-  /** Finds a resource that leaves its node to a primitive while it waits, as a signer does to its follower. */
+  /**
+   * Finds a resource that leaves its node to a primitive while it waits, as a signer does to its
+   * follower.
+   */
   private Optional<Reason> findWaitingResource(ResourceAssessment primitive, String node) {
     Set<String> names = context.namesInConstraints(primitive.id());
     return context.conclusions.facts(DeferredDisplacement.class).stream()
@@ -176,14 +213,21 @@ final class ActionExplainer {
   private Optional<Reason> findFailedInstance(ResourceAssessment primitive, String node) {
     Set<String> names = context.namesInConstraints(primitive.id());
     return context.conclusions.facts(RunningAlternative.class).stream()
-        .filter(each -> names.contains(each.service()) && context.nodeName(each.failedOn()).equals(node))
+        .filter(
+            each ->
+                names.contains(each.service()) && context.nodeName(each.failedOn()).equals(node))
         .findFirst()
         .map(each -> Relation.FAILED_ON.of(each.primitive(), node));
   }
 
   private Optional<Reason> findPromotion(ResourceAssessment primitive, String node) {
-    return context.findPromotableClone(primitive.id())
-        .flatMap(clone -> context.nodeNamed(node).flatMap(found -> context.promotions.explainChoice(clone, found)));
+    return context
+        .findPromotableClone(primitive.id())
+        .flatMap(
+            clone ->
+                context
+                    .nodeNamed(node)
+                    .flatMap(found -> context.promotions.explainChoice(clone, found)));
   }
 
   private Reason explainPromotion(ResourceAssessment primitive, String node, Reason choice) {
@@ -191,57 +235,90 @@ final class ActionExplainer {
       return explainDemotion(primitive, node);
     }
     for (ResourceAssessment other : context.primitivesNamed(primitive.baseName())) {
-      if (other.role() == Role.PROMOTED && !other.activeOn().isEmpty()
+      if (other.role() == Role.PROMOTED
+          && !other.activeOn().isEmpty()
           && (!context.isPromotedNext(other.id()) || other.equals(primitive))) {
         String source = other.activeOn().get(0);
-        return ChangeKind.ROLE_MOVES_FROM.of(source, context.past.findTrigger(other).orElse(ResourceExplainer.selectFor(source, choice)));
+        return ChangeKind.ROLE_MOVES_FROM.of(
+            source,
+            context.past.findTrigger(other).orElse(ResourceExplainer.selectFor(source, choice)));
       }
     }
-    return context.past.findDeparture(primitive, Role.PROMOTED)
+    return context
+        .past
+        .findDeparture(primitive, Role.PROMOTED)
         .filter(left -> !left.move().source().equals(node))
-        .map(left -> ChangeKind.ROLE_MOVES_FROM.of(left.move().source(),
-            Objects.requireNonNullElse(left.event(), ResourceExplainer.selectFor(left.move().source(), choice))))
+        .map(
+            left ->
+                ChangeKind.ROLE_MOVES_FROM.of(
+                    left.move().source(),
+                    Objects.requireNonNullElse(
+                        left.event(), ResourceExplainer.selectFor(left.move().source(), choice))))
         .orElse(ChangeKind.IS_PROMOTED.of(node, choice));
   }
 
   private Reason explainDemotion(ResourceAssessment primitive, String node) {
     Optional<Reason> trigger = context.past.findTrigger(primitive);
     for (ResourceAssessment other : context.primitivesNamed(primitive.baseName())) {
-      String next = context.placedNode(other.id()).filter(placed -> !placed.equals(node)).orElse(null);
-      if (next != null && context.isPromotedNext(other.id()) && other.roles().get(next) != Role.PROMOTED) {
-        Optional<Reason> cause = trigger.or(() -> findPromotion(other, next).map(choice -> ResourceExplainer.selectFor(node, choice)));
+      String next =
+          context.placedNode(other.id()).filter(placed -> !placed.equals(node)).orElse(null);
+      if (next != null
+          && context.isPromotedNext(other.id())
+          && other.roles().get(next) != Role.PROMOTED) {
+        Optional<Reason> cause =
+            trigger.or(
+                () ->
+                    findPromotion(other, next)
+                        .map(choice -> ResourceExplainer.selectFor(node, choice)));
         if (cause.isPresent()) {
           return ChangeKind.ROLE_MOVES_TO.of(next, cause.get());
         }
       }
     }
-    return ChangeKind.ENDS.of(node, trigger.orElseGet(() -> explainDeparture(primitive, Role.PROMOTED, node)));
+    return ChangeKind.ENDS.of(
+        node, trigger.orElseGet(() -> explainDeparture(primitive, Role.PROMOTED, node)));
   }
 
-  /** Returns the rules and the parts of scores that draw a primitive towards the result of an action. */
+  /**
+   * Returns the rules and the parts of scores that draw a primitive towards the result of an
+   * action.
+   */
   Stream<String> findScoresInFavour(Action action) {
     Task task = action.task().known();
     boolean isLeaving = task == Task.STOP || task == Task.DEMOTE || task == Task.MIGRATE_TO;
     return Stream.ofNullable(action.resource())
         .flatMap(resource -> context.primitivesNamed(resource).stream())
         .flatMap(primitive -> scoresOf(primitive, task))
-        .flatMap(score -> {
-          boolean needsPositive = score.node().equals(action.node()) != isLeaving;
-          List<ScorePart> rows = Sentences.rows(score, List.of(), context.style);
-          return IntStream.range(0, rows.size())
-              .filter(i -> needsPositive ? rows.get(i).score().isPositive() : rows.get(i).score().isNegative())
-              .boxed()
-              .flatMap(i -> textsOf(rows.get(i), score.parts().get(i)));
-        });
+        .flatMap(
+            score -> {
+              boolean needsPositive = score.node().equals(action.node()) != isLeaving;
+              List<ScorePart> rows = Sentences.rows(score, List.of(), context.style);
+              return IntStream.range(0, rows.size())
+                  .filter(
+                      i ->
+                          needsPositive
+                              ? rows.get(i).score().isPositive()
+                              : rows.get(i).score().isNegative())
+                  .boxed()
+                  .flatMap(i -> textsOf(rows.get(i), score.parts().get(i)));
+            });
   }
 
   private Stream<NodeScore> scoresOf(ResourceAssessment primitive, Task task) {
-    Stream<NodeScore> ofPromotion = context.findPromotableClone(primitive.id())
-        .filter(clone -> task == Task.PROMOTE || task == Task.DEMOTE).stream()
-        .flatMap(clone -> context.promotions.candidates(clone).stream())
-        .map(context.scores::promotionScore);
-    Stream<NodeScore> ofPlace = Stream.of(primitive, context.placements.findChooser(primitive)).distinct()
-        .flatMap(scored -> context.nodesFor(scored).stream().map(node -> context.scores.placementScore(scored, node)));
+    Stream<NodeScore> ofPromotion =
+        context
+            .findPromotableClone(primitive.id())
+            .filter(clone -> task == Task.PROMOTE || task == Task.DEMOTE)
+            .stream()
+            .flatMap(clone -> context.promotions.candidates(clone).stream())
+            .map(context.scores::promotionScore);
+    Stream<NodeScore> ofPlace =
+        Stream.of(primitive, context.placements.findChooser(primitive))
+            .distinct()
+            .flatMap(
+                scored ->
+                    context.nodesFor(scored).stream()
+                        .map(node -> context.scores.placementScore(scored, node)));
     return Stream.concat(ofPromotion, ofPlace);
   }
 

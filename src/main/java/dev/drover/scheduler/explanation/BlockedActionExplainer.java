@@ -6,6 +6,7 @@ import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.DependsOn;
 import dev.drover.model.fact.Frozen;
 import dev.drover.model.fact.Lacks;
+import dev.drover.model.fact.Obstructed;
 import dev.drover.model.fact.OrderPair;
 import dev.drover.model.fact.Pinned;
 import dev.drover.model.fact.RoleBlocked;
@@ -30,6 +31,7 @@ import dev.drover.scheduler.explanation.reason.Reason.Noted;
 import dev.drover.scheduler.explanation.reason.Reason.OtherAction;
 import dev.drover.scheduler.explanation.reason.Reason.Pair;
 import dev.drover.scheduler.explanation.reason.Reason.Progress;
+import dev.drover.scheduler.explanation.reason.Reason.Relation;
 import dev.drover.scheduler.explanation.reason.Reason.TooFewInstances;
 import dev.drover.scheduler.explanation.reason.Reason.Topic;
 import java.util.ArrayDeque;
@@ -302,7 +304,12 @@ final class BlockedActionExplainer {
                     .map(Pinned::cause)
                     .filter(cause -> !cause.subject().isEmpty())
                     .min(Comparator.comparing(Cause::subject))
-                    .map(cause -> toAction(cause, Progress.IMPOSSIBLE)))
+                    .map(
+                        cause ->
+                            withMutualWait(
+                                toAction(cause, Progress.IMPOSSIBLE),
+                                cause.subject(),
+                                primitive.id())))
         .orElse(Condition.IMPOSSIBLE_ACTION);
   }
 
@@ -322,7 +329,10 @@ final class BlockedActionExplainer {
   private Reason stopsFirst(ResourceAssessment held, Reason stay) {
     var failure = context.active.findFailure(held).filter(found -> held.blocked());
     return Link.STOPS_FIRST.to(
-        held.id(), failure.isPresent() ? context.responses.addTo(new FatalFailure(failure.get(), stay), held) : stay);
+        held.id(),
+        failure.isPresent()
+            ? context.responses.addTo(new FatalFailure(failure.get(), stay), held)
+            : stay);
   }
 
   /** Returns a node that has to be fenced and is not, which holds up most actions. */
@@ -348,8 +358,32 @@ final class BlockedActionExplainer {
       default ->
           findPinned(cause.subject(), subject)
               .filter(pinned -> cause.kind() == Cause.Kind.IMPOSSIBLE_TASK)
-              .orElseGet(() -> toAction(cause, Progress.IMPOSSIBLE));
+              .orElseGet(
+                  () ->
+                      withMutualWait(
+                          toAction(cause, Progress.IMPOSSIBLE), subject.id(), cause.subject()));
     };
+  }
+
+  /**
+   * Names the cause if a start waits for the capacity that a stop frees, and that stop for the
+   * start.
+   */
+  private Reason withMutualWait(Reason impossible, String starting, String stopping) {
+    boolean isMutual =
+        context
+                .factsAbout(starting, Obstructed.class, Obstructed::resource)
+                .anyMatch(fact -> fact.first().equals(stopping))
+            && context
+                .factsAbout(stopping, Pinned.class, Pinned::resource)
+                .anyMatch(fact -> fact.cause().subject().equals(starting))
+            && context.resource(starting).stream()
+                .flatMap(context::capacitiesUsedBy)
+                .findAny()
+                .isPresent();
+    return isMutual
+        ? Relation.NEEDS_ROOM_FIRST.of(starting, stopping).insteadOf(impossible)
+        : impossible;
   }
 
   /** Returns the action that a cause names. For a group or clone, it is that of a primitive. */

@@ -1,6 +1,5 @@
 package dev.drover.scheduler.explanation;
 
-import dev.drover.scheduler.explanation.reason.Style;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.ResourceConfig;
@@ -29,6 +28,7 @@ import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.Cited;
 import dev.drover.scheduler.explanation.reason.Reason.Via;
 import dev.drover.scheduler.explanation.reason.Sentences;
+import dev.drover.scheduler.explanation.reason.Style;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -122,7 +122,9 @@ final class CitationFinder {
       List<Cause> behind = trace(further, style);
       boolean isStep = !behind.isEmpty() && (reason instanceof Via || reason.causes().size() > 1);
       causes.addAll(
-          isStep ? List.of(new Cause(Sentences.clause(further, style), null, behind, null)) : behind);
+          isStep
+              ? List.of(new Cause(Sentences.clause(further, style), null, behind, null))
+              : behind);
     }
     return causes.stream().distinct().toList();
   }

@@ -1,6 +1,5 @@
 package dev.drover.scheduler.explanation;
 
-import dev.drover.scheduler.explanation.reason.Style;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.config.ResourceConfig;
@@ -30,6 +29,7 @@ import dev.drover.model.task.Task;
 import dev.drover.rules.Conclusion;
 import dev.drover.scheduler.explanation.DecisionTracer.DecisionTrace;
 import dev.drover.scheduler.explanation.reason.Reason;
+import dev.drover.scheduler.explanation.reason.Style;
 import dev.drover.scheduler.facts.NodeTable.NodeEntry;
 import dev.drover.scheduler.placement.ScoreHistory;
 import java.util.ArrayDeque;
@@ -79,12 +79,12 @@ final class ExplanationContext {
   final HandoverExplainer handovers = new HandoverExplainer(this);
   final RelatedRuleFinder relatedRules = new RelatedRuleFinder(this);
   final FailureResponseFinder responses = new FailureResponseFinder(this);
-final NodeModeFinder modes = new NodeModeFinder(this);
-final DeadlockFinder deadlocks;
-final Style style;
+  final NodeModeFinder modes = new NodeModeFinder(this);
+  final DeadlockFinder deadlocks;
+  final Style style;
 
-/** The decisions that are known to have led to this one, oldest first. */
-final List<Decision> earlier;
+  /** The decisions that are known to have led to this one, oldest first. */
+  final List<Decision> earlier;
 
   /** The error of the latest attempt to fence each node, as far as it is known. */
   final Map<String, String> fencingErrors;
@@ -117,7 +117,14 @@ final List<Decision> earlier;
   private final Map<List<StateReference>, Set<String>> runningWithout = new ConcurrentHashMap<>();
 
   ExplanationContext(
-      DecisionTracer tracer, DecisionTrace trace, Map<String, String> fencingErrors, Style style, List<Decision> earlier) { this.style = style; this.earlier = earlier; this.fencingErrors = fencingErrors;
+      DecisionTracer tracer,
+      DecisionTrace trace,
+      Map<String, String> fencingErrors,
+      Style style,
+      List<Decision> earlier) {
+    this.style = style;
+    this.earlier = earlier;
+    this.fencingErrors = fencingErrors;
     this.tracer = tracer;
     this.trace = trace;
     this.decision = trace.decision();

@@ -42,6 +42,7 @@ import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import dev.drover.rules.Conclusion;
 import dev.drover.scheduler.explanation.reason.Reason;
@@ -354,7 +355,7 @@ final class FactExplainer {
   /** Returns the last failure that is recorded for a resource on the node with an id. */
   Optional<Failure> findFailure(String resource, String node) {
     return context
-        .findLastOperation(resource, node, OperationRecord::hasFailed)
+        .findLastOperation(resource, node, FactExplainer::isFailure)
         .map(
             failed ->
                 new Failure(
@@ -413,5 +414,16 @@ final class FactExplainer {
   /** Returns the reason that a rule has put into its conclusion; null if it gives none. */
   static @Nullable String givenReason(Object conclusion) {
     return conclusion instanceof HasReason given ? given.reason() : null;
+  }
+
+  /** Whether an operation has failed. A probe that only finds a service running has not. */
+  static boolean isFailure(OperationRecord operation) {
+    boolean isFoundRunning =
+        operation.operation() == Task.MONITOR
+            && operation.intervalMs() == 0
+            && operation.status() == OperationResult.DONE
+            && (operation.exitCode() == OcfExitCode.OK
+                || operation.exitCode() == OcfExitCode.PROMOTED);
+    return operation.hasFailed() && !isFoundRunning;
   }
 }

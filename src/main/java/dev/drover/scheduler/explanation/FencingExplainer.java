@@ -1,10 +1,9 @@
 package dev.drover.scheduler.explanation;
 
-import dev.drover.model.config.StatedWitnesses;
-import dev.drover.model.fact.Voters;
 import dev.drover.model.NodeKind;
 import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.model.config.FencingTargetOptions.FencingCoverage;
+import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.fact.AnyManagedResource;
 import dev.drover.model.fact.CanBeFenced;
 import dev.drover.model.fact.ClusterOption;
@@ -15,6 +14,7 @@ import dev.drover.model.fact.OnFail;
 import dev.drover.model.fact.QuorumPolicy;
 import dev.drover.model.fact.RevocableFencing;
 import dev.drover.model.fact.Unclean;
+import dev.drover.model.fact.Voters;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.plan.ExecutionPolicy;
@@ -96,33 +96,37 @@ final class FencingExplainer {
   }
 
   /**
- * Returns how an operator can replace the fencing of a node. A confirmation restores quorum only in a pair.
- */
-List<Remedy> findConfirmation(NodeAssessment node) {
-  Remedy confirm = RemedyKind.CONFIRM_FENCING.of(node.name());
-  Voters voters = StatedWitnesses.votersOf(context.trace.state().configuration());
-  boolean needsQuorum = !context.decision.assessment().quorate()
-      && context.factsAbout("no-quorum-policy", ClusterOption.class, ClusterOption::name).noneMatch(option -> option.value().equals("ignore"));
-  if (!needsQuorum || (voters.isPair() && !voters.assumed())) {
-    return List.of(confirm);
+   * Returns how an operator can replace the fencing of a node. A confirmation restores quorum only
+   * in a pair.
+   */
+  List<Remedy> findConfirmation(NodeAssessment node) {
+    Remedy confirm = RemedyKind.CONFIRM_FENCING.of(node.name());
+    Voters voters = StatedWitnesses.votersOf(context.trace.state().configuration());
+    boolean needsQuorum =
+        !context.decision.assessment().quorate()
+            && context
+                .factsAbout("no-quorum-policy", ClusterOption.class, ClusterOption::name)
+                .noneMatch(option -> option.value().equals("ignore"));
+    if (!needsQuorum || (voters.isPair() && !voters.assumed())) {
+      return List.of(confirm);
+    }
+    Remedy restore = RemedyKind.RESTORE_QUORUM.of(findMissingMember().orElse(node.name()));
+    return voters.isPair() ? List.of(restore, confirm) : List.of(restore);
   }
-  Remedy restore = RemedyKind.RESTORE_QUORUM.of(findMissingMember().orElse(node.name()));
-  return voters.isPair() ? List.of(restore, confirm) : List.of(restore);
-}
 
-private Optional<String> findMissingMember() {
-  return context.decision.assessment().nodes().stream()
-      .filter(node -> node.kind() == NodeKind.MEMBER && !node.online())
-      .map(NodeAssessment::name)
-      .findFirst();
-}
+  private Optional<String> findMissingMember() {
+    return context.decision.assessment().nodes().stream()
+        .filter(node -> node.kind() == NodeKind.MEMBER && !node.online())
+        .map(NodeAssessment::name)
+        .findFirst();
+  }
 
-private ExecutionPolicy policy() {
+  private ExecutionPolicy policy() {
     return context.decision.executionPolicy();
   }
 
   /** Returns why an unclean node has to be fenced. */
-Reason findCause(NodeAssessment node) {
+  Reason findCause(NodeAssessment node) {
     String reported = String.valueOf(node.uncleanReason());
     List<Unclean> facts =
         context

@@ -49,7 +49,8 @@ final class NextAttemptFinder {
         .min(Comparator.naturalOrder())
         .map(
             time ->
-                Remedies.awaitAttempt(primitive, Math.min(time, FactExplainer.LATEST_TIME) * 1000, context.style));
+                Remedies.awaitAttempt(
+                    primitive, Math.min(time, FactExplainer.LATEST_TIME) * 1000, context.style));
   }
 
   private Stream<Long> findExpiry(FailureTimeout timeout) {

@@ -78,7 +78,8 @@ final class NodeExplainer {
                 primitive ->
                     Sentences.about(
                         primitive.id(),
-                        context.placements.explainWithPast(primitive, node.name()), context.style));
+                        context.placements.explainWithPast(primitive, node.name()),
+                        context.style));
     return new SubjectExplanation(
         node.name(),
         Sentences.first(answer, context.style),
@@ -91,10 +92,16 @@ final class NodeExplainer {
         Remedies.of(answer.reason()).toList(),
         List.of(),
         withTrials
-            ? new CitationFilter(context).filter(context.citations.trace(answer.reason(), context.style))
+            ? new CitationFilter(context)
+                .filter(context.citations.trace(answer.reason(), context.style))
             : List.of(),
         Stream.concat(
-                context.past.findFencing(node.name()).map(fenced -> Sentences.result(fenced, context.style)).stream(), resources)
+                context
+                    .past
+                    .findFencing(node.name())
+                    .map(fenced -> Sentences.result(fenced, context.style))
+                    .stream(),
+                resources)
             .toList(),
         List.of(),
         List.of());

@@ -1,16 +1,16 @@
 package dev.drover.scheduler.explanation;
 
-import dev.drover.rules.Conclusion;
-import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.fact.ClusterOption;
-import dev.drover.model.fact.NodeAttribute;
 import dev.drover.model.fact.InMaintenance;
+import dev.drover.model.fact.NodeAttribute;
 import dev.drover.model.fact.Standby;
-import dev.drover.scheduler.explanation.reason.Reason.Topic;
-import dev.drover.scheduler.explanation.reason.Reason.Relation;
+import dev.drover.model.plan.NodeAssessment;
+import dev.drover.rules.Conclusion;
 import dev.drover.scheduler.explanation.reason.Reason;
-import java.util.stream.Stream;
+import dev.drover.scheduler.explanation.reason.Reason.Relation;
+import dev.drover.scheduler.explanation.reason.Reason.Topic;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the user's rule that puts a node in standby or in maintenance. */
 final class NodeModeFinder {
@@ -21,19 +21,30 @@ final class NodeModeFinder {
   }
 
   Optional<String> findStandbyRule(NodeAssessment node) {
-    return findRule(context.factsAbout(node.id(), Standby.class, Standby::node).filter(standby -> !standby.byFailure()), "standby");
+    return findRule(
+        context
+            .factsAbout(node.id(), Standby.class, Standby::node)
+            .filter(standby -> !standby.byFailure()),
+        "standby");
   }
 
   Optional<String> findMaintenanceRule(NodeAssessment node) {
-    return findRule(context.factsAbout(node.id(), InMaintenance.class, InMaintenance::node), "maintenance");
+    return findRule(
+        context.factsAbout(node.id(), InMaintenance.class, InMaintenance::node), "maintenance");
   }
 
   /** Returns the mode of an online node with its rule. */
   Optional<Reason> explain(NodeAssessment node) {
     String name = node.name();
     return node.standby()
-        ? findStandbyRule(node).map(rule -> Relation.STANDBY_BY_RULE.of(name, rule).insteadOf(Topic.STANDBY.of(name)))
-        : findMaintenanceRule(node).map(rule -> Relation.MAINTENANCE_BY_RULE.of(name, rule).insteadOf(Topic.MAINTENANCE.of(name)));
+        ? findStandbyRule(node)
+            .map(rule -> Relation.STANDBY_BY_RULE.of(name, rule).insteadOf(Topic.STANDBY.of(name)))
+        : findMaintenanceRule(node)
+            .map(
+                rule ->
+                    Relation.MAINTENANCE_BY_RULE
+                        .of(name, rule)
+                        .insteadOf(Topic.MAINTENANCE.of(name)));
   }
 
   /** A rule that reads the mode's own attribute or option only follows an operator. */

@@ -126,7 +126,8 @@ final class NodeObstacleFinder {
           .factsAbout(node.id(), Standby.class, Standby::node)
           .flatMap(standby -> context.facts.findFailureOnNode(standby, OnFail.STANDBY).stream())
           .findFirst()
-          .map(failure -> Link.FAILED_INTO_STANDBY.to(node.name(), failure)).or(() -> context.modes.explain(node));
+          .map(failure -> Link.FAILED_INTO_STANDBY.to(node.name(), failure))
+          .or(() -> context.modes.explain(node));
     }
     return context
         .reportOf(node)
@@ -278,22 +279,32 @@ final class NodeObstacleFinder {
     return AppliedLocation.behind(cause, context)
         .map(location -> location.toBan(effect, node.name()).citing(List.of(cause)))
         .or(() -> findHeldResource(primitive, cause))
-        .orElseGet(() -> nameFailedMember(context.facts.explainBan(cause, effect, node.name()), primitive, cause)); }
+        .orElseGet(
+            () ->
+                nameFailedMember(
+                    context.facts.explainBan(cause, effect, node.name()), primitive, cause));
+  }
 
-/** The failures of one member can ban a whole instance of a group. */
-private Reason nameFailedMember(Reason ban, String primitive, Object cause) {
-  if (ban.find(Reason.FailureCount.class).isEmpty()) { return ban; }
-  return context.conclusions.derivation(cause, source -> !(source instanceof TotalFailCount)).stream()
-      .flatMap(step -> step.sources().stream())
-      .flatMap(source -> source instanceof TotalFailCount count ? Stream.of(count) : Stream.empty())
-      .findFirst()
-      .map(count -> InstanceName.primitiveOf(count.resource()))
-      .filter(failed -> !context.namesInConstraints(primitive).contains(failed))
-      .map(failed -> Link.CANNOT_RUN.to(failed, ban).insteadOf(ban))
-      .orElse(ban);
-}
+  /** The failures of one member can ban a whole instance of a group. */
+  private Reason nameFailedMember(Reason ban, String primitive, Object cause) {
+    if (ban.find(Reason.FailureCount.class).isEmpty()) {
+      return ban;
+    }
+    return context
+        .conclusions
+        .derivation(cause, source -> !(source instanceof TotalFailCount))
+        .stream()
+        .flatMap(step -> step.sources().stream())
+        .flatMap(
+            source -> source instanceof TotalFailCount count ? Stream.of(count) : Stream.empty())
+        .findFirst()
+        .map(count -> InstanceName.primitiveOf(count.resource()))
+        .filter(failed -> !context.namesInConstraints(primitive).contains(failed))
+        .map(failed -> Link.MEMBER_BANNED.to(failed, ban).insteadOf(ban))
+        .orElse(ban);
+  }
 
-private Reason explainOccupant(OccupiesNode occupant, NodeAssessment node) {
+  private Reason explainOccupant(OccupiesNode occupant, NodeAssessment node) {
     return context
         .holds
         .behind(occupant)
@@ -344,7 +355,8 @@ private Reason explainOccupant(OccupiesNode occupant, NodeAssessment node) {
     return context
         .active
         .findFailure(primary)
-        .filter(failure -> primary.blocked()).map(failure -> context.responses.addTo(failure, primary))
+        .filter(failure -> primary.blocked())
+        .map(failure -> context.responses.addTo(failure, primary))
         .or(() -> ownHolds(primary.id()).findFirst().map(context.facts::explain))
         .map(reason -> new Via(Link.PRIMARY_HELD, primary.baseName(), reason));
   }

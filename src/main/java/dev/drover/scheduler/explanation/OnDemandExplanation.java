@@ -1,8 +1,5 @@
 package dev.drover.scheduler.explanation;
 
-import java.time.Instant;
-import dev.drover.scheduler.explanation.reason.Reason;
-import dev.drover.scheduler.explanation.reason.Style;
 import dev.drover.model.NodeKind;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
@@ -20,8 +17,11 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.explanation.DecisionTracer.DecisionTrace;
 import dev.drover.scheduler.explanation.reason.Answer;
 import dev.drover.scheduler.explanation.reason.FormerWording;
+import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.Arrived;
 import dev.drover.scheduler.explanation.reason.Sentences;
+import dev.drover.scheduler.explanation.reason.Style;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,8 +34,8 @@ public final class OnDemandExplanation implements DecisionExplanation {
   private final ClusterState state;
   private final DecisionTracer tracer;
   private final Map<String, String> fencingErrors;
-private final Style style;
-private final List<Decision> earlier;
+  private final Style style;
+  private final List<Decision> earlier;
 
   /** What the first question has found out. Two threads at most find it out twice. */
   private volatile @Nullable ExplanationContext context;
@@ -48,7 +48,12 @@ private final List<Decision> earlier;
       Decision decision,
       ClusterState state,
       DecisionTracer tracer,
-      Map<String, String> fencingErrors, Style style, List<Decision> earlier) { this.style = style; this.earlier = earlier; this.fencingErrors = fencingErrors;
+      Map<String, String> fencingErrors,
+      Style style,
+      List<Decision> earlier) {
+    this.style = style;
+    this.earlier = earlier;
+    this.fencingErrors = fencingErrors;
     this.decision = decision;
     this.state = state;
     this.tracer = tracer;
@@ -56,7 +61,8 @@ private final List<Decision> earlier;
 
   /** Returns a decision that can be explained. */
   public static Decision addTo(Decision decision, ClusterState state, DecisionTracer tracer) {
-    return decision.withExplanation(new OnDemandExplanation(decision, state, tracer, Map.of(), Style.STABLE, List.of()));
+    return decision.withExplanation(
+        new OnDemandExplanation(decision, state, tracer, Map.of(), Style.STABLE, List.of()));
   }
 
   private ExplanationContext context() {
@@ -196,7 +202,11 @@ private final List<Decision> earlier;
 
   @Override
   public Optional<String> explainAction(Action action) {
-if (style.isPlain()) { return new ActionExplainer(context()).explain(action).map(reason -> Sentences.ofAction(reason, style)); }
+    if (style.isPlain()) {
+      return new ActionExplainer(context())
+          .explain(action)
+          .map(reason -> Sentences.ofAction(reason, style));
+    }
     String resource = action.resource();
     String node = action.node();
     return resource == null || node == null || context().primitivesNamed(resource).isEmpty()
@@ -210,37 +220,54 @@ if (style.isPlain()) { return new ActionExplainer(context()).explain(action).map
   public DecisionExplanation withFencingErrors(Map<String, String> errors) {
     return errors.equals(fencingErrors)
         ? this
-        : new OnDemandExplanation(decision, state, tracer, errors, style, earlier); }
-
-@Override
-public DecisionExplanation inPlainWords(@Nullable Instant start, List<Decision> before) {
-  OnDemandExplanation plain = new OnDemandExplanation(decision, state, tracer, fencingErrors, new Style(true, start), before);
-  ExplanationContext known = context;
-  if (known != null) {
-    plain.context = new ExplanationContext(tracer, known.trace, fencingErrors, plain.style, before);
+        : new OnDemandExplanation(decision, state, tracer, errors, style, earlier);
   }
-  return plain;
-}
 
-/** Returns why another decision has placed a primitive on a node. */
-static Optional<Reason> explainPlace(Decision other, String primitive, String node) {
-  return other.explanation() instanceof OnDemandExplanation explanation
-      ? explanation.context().resource(primitive).map(found -> explanation.context().placements.explain(found, node))
-      : Optional.empty();
-}
+  @Override
+  public DecisionExplanation inPlainWords(@Nullable Instant start, List<Decision> before) {
+    OnDemandExplanation plain =
+        new OnDemandExplanation(
+            decision, state, tracer, fencingErrors, new Style(true, start), before);
+    ExplanationContext known = context;
+    if (known != null) {
+      plain.context =
+          new ExplanationContext(tracer, known.trace, fencingErrors, plain.style, before);
+    }
+    return plain;
+  }
 
-@Override
-public Stream<String> scoresInFavourOf(Action action) { return new ActionExplainer(context()).findScoresInFavour(action); }
+  /** Returns why another decision has placed a primitive on a node. */
+  static Optional<Reason> explainPlace(Decision other, String primitive, String node) {
+    return other.explanation() instanceof OnDemandExplanation explanation
+        ? explanation
+            .context()
+            .resource(primitive)
+            .map(found -> explanation.context().placements.explain(found, node))
+        : Optional.empty();
+  }
 
-@Override
-public Optional<String> findStandbyRule(String node) {
-  return decision.assessment().findNode(node).filter(found -> tracer.hasOwnRules()).flatMap(found -> context().modes.findStandbyRule(found));
-}
+  @Override
+  public Stream<String> scoresInFavourOf(Action action) {
+    return new ActionExplainer(context()).findScoresInFavour(action);
+  }
 
-@Override
-public Optional<String> findMaintenanceRule(String node) {
-  return decision.assessment().findNode(node).filter(found -> tracer.hasOwnRules()).flatMap(found -> context().modes.findMaintenanceRule(found));
-}
+  @Override
+  public Optional<String> findStandbyRule(String node) {
+    return decision
+        .assessment()
+        .findNode(node)
+        .filter(found -> tracer.hasOwnRules())
+        .flatMap(found -> context().modes.findStandbyRule(found));
+  }
+
+  @Override
+  public Optional<String> findMaintenanceRule(String node) {
+    return decision
+        .assessment()
+        .findNode(node)
+        .filter(found -> tracer.hasOwnRules())
+        .flatMap(found -> context().modes.findMaintenanceRule(found));
+  }
 
   @Override
   public Optional<SubjectExplanation> explain(String name) {

@@ -1,11 +1,7 @@
 package dev.drover.scheduler.explanation;
 
-import dev.drover.model.config.LocationConstraint;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.ArrayList;
-import java.util.Map;
 import dev.drover.model.Role;
+import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.fact.MoveCause;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
@@ -30,8 +26,12 @@ import dev.drover.scheduler.explanation.reason.Reason.Tie;
 import dev.drover.scheduler.explanation.reason.Reason.Topic;
 import dev.drover.scheduler.explanation.reason.Reason.WasFenced;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -43,7 +43,7 @@ final class PastEventFinder {
   private static final Duration RECENT = Duration.ofDays(1);
 
   private static final int MAX_LISTED_MOVES = 3;
-private static final int MAX_COMPANIONS = 32;
+  private static final int MAX_COMPANIONS = 32;
 
   private final ExplanationContext context;
 
@@ -118,50 +118,82 @@ private static final int MAX_COMPANIONS = 32;
     boolean isKnown =
         stop.event() != null && !Topic.UNIT_FAILED.of(last.node()).equals(stop.event());
     Reason held = new HeldAfterStop(stop, hold);
-if (stop.event() instanceof Reason.Clarified && last.reason() == null) { return held.insteadOf(hold); }
-return isKnown || last.reason() != null ? held : hold; }
-
-/** Returns the node that a primitive or its promoted role has left without arriving elsewhere. */
-Optional<Moved> findDeparture(ResourceAssessment primitive, Role role) {
-  long now = context.trace.now().toEpochMilli();
-  return findLocation(primitive, role).flatMap(last -> Optional.ofNullable(last.departure())
-      .map(cause -> explain(new Move(now, last.node(), last.node(), cause, last.reason()), primitive)));
-}
-
-/** Returns the resource that failed on a node before it drew a primitive away. */
-private Optional<Reason> findFailedCompanion(ResourceAssessment primitive, Move move) {
-  Predicate<OperationRecord> failed = it -> it.hasFailed() && it.lastChange() * 1000 <= move.time();
-  return context.nodeNamed(move.source()).stream()
-      .flatMap(node -> companionsOf(primitive).stream()
-          .flatMap(each -> context.findLastOperation(each.id(), node.id(), failed).map(failure -> Map.entry(each.baseName(), failure.lastChange())).stream()))
-      .max(Map.Entry.comparingByValue())
-      .map(last -> Relation.FAILED_ON.of(last.getKey(), move.source()).insteadOf(Topic.UNIT_FAILED.of(move.source())));
-}
-
-/** Names the resource of an operator's command, if the primitive only follows it. */
-private Reason explainCommand(ResourceAssessment primitive, String source) {
-  Reason own = Topic.MOVED_BY_OPERATOR.of(source);
-  List<String> moved = context.trace.state().configuration().locations().stream()
-      .filter(location -> LocationConstraint.isMadeByCommand(location.id()))
-      .flatMap(location -> Stream.ofNullable(location.resource()))
-      .toList();
-  if (!Collections.disjoint(moved, context.namesInConstraints(primitive.id()))) { return own; }
-  return companionsOf(primitive).stream()
-      .flatMap(each -> moved.stream().filter(context.namesInConstraints(each.id())::contains))
-      .findFirst()
-      .map(other -> Relation.MOVED_FROM.of(other, source).insteadOf(own))
-      .orElse(own);
-}
-
-/** Returns the primitives that groups and chains of colocations keep with a primitive, nearest first. */
-private List<ResourceAssessment> companionsOf(ResourceAssessment primitive) {
-  List<ResourceAssessment> found = new ArrayList<>(List.of(primitive));
-  Set<String> visited = new HashSet<>(Set.of(primitive.id()));
-  for (int i = 0; i < Math.min(found.size(), MAX_COMPANIONS); i++) {
-    context.checks.withCompanions(found.get(i)).filter(each -> visited.add(each.id())).forEach(found::add);
+    if (stop.event() instanceof Reason.Clarified && last.reason() == null) {
+      return held.insteadOf(hold);
+    }
+    return isKnown || last.reason() != null ? held : hold;
   }
-  return found;
-}
+
+  /** Returns the node that a primitive or its promoted role has left without arriving elsewhere. */
+  Optional<Moved> findDeparture(ResourceAssessment primitive, Role role) {
+    long now = context.trace.now().toEpochMilli();
+    return findLocation(primitive, role)
+        .flatMap(
+            last ->
+                Optional.ofNullable(last.departure())
+                    .map(
+                        cause ->
+                            explain(
+                                new Move(now, last.node(), last.node(), cause, last.reason()),
+                                primitive)));
+  }
+
+  /** Returns the resource that failed on a node before it drew a primitive away. */
+  private Optional<Reason> findFailedCompanion(ResourceAssessment primitive, Move move) {
+    Predicate<OperationRecord> failed =
+        it -> FactExplainer.isFailure(it) && it.lastChange() * 1000 <= move.time();
+    return context.nodeNamed(move.source()).stream()
+        .flatMap(
+            node ->
+                companionsOf(primitive).stream()
+                    .flatMap(
+                        each ->
+                            context
+                                .findLastOperation(each.id(), node.id(), failed)
+                                .map(failure -> Map.entry(each.baseName(), failure.lastChange()))
+                                .stream()))
+        .max(Map.Entry.comparingByValue())
+        .map(
+            last ->
+                Relation.FAILED_ON
+                    .of(last.getKey(), move.source())
+                    .insteadOf(Topic.UNIT_FAILED.of(move.source())));
+  }
+
+  /** Names the resource of an operator's command, if the primitive only follows it. */
+  private Reason explainCommand(ResourceAssessment primitive, String source) {
+    Reason own = Topic.MOVED_BY_OPERATOR.of(source);
+    List<String> moved =
+        context.trace.state().configuration().locations().stream()
+            .filter(location -> LocationConstraint.isMadeByCommand(location.id()))
+            .flatMap(location -> Stream.ofNullable(location.resource()))
+            .toList();
+    if (!Collections.disjoint(moved, context.namesInConstraints(primitive.id()))) {
+      return own;
+    }
+    return companionsOf(primitive).stream()
+        .flatMap(each -> moved.stream().filter(context.namesInConstraints(each.id())::contains))
+        .findFirst()
+        .map(other -> Relation.MOVED_FROM.of(other, source).insteadOf(own))
+        .orElse(own);
+  }
+
+  /**
+   * Returns the primitives that groups and chains of colocations keep with a primitive, nearest
+   * first.
+   */
+  private List<ResourceAssessment> companionsOf(ResourceAssessment primitive) {
+    List<ResourceAssessment> found = new ArrayList<>(List.of(primitive));
+    Set<String> visited = new HashSet<>(Set.of(primitive.id()));
+    for (int i = 0; i < Math.min(found.size(), MAX_COMPANIONS); i++) {
+      context
+          .checks
+          .withCompanions(found.get(i))
+          .filter(each -> visited.add(each.id()))
+          .forEach(found::add);
+    }
+    return found;
+  }
 
   /** Returns the failure, loss or standby after which a provider starts again. */
   Optional<Reason> findTrigger(ResourceAssessment provider) {
@@ -183,7 +215,7 @@ private List<ResourceAssessment> companionsOf(ResourceAssessment primitive) {
   private Optional<Reason> findFailedMember(ResourceAssessment primitive, Move move) {
     Optional<NodeAssessment> node = context.nodeNamed(move.source());
     Predicate<OperationRecord> failed =
-        it -> it.hasFailed() && it.lastChange() * 1000 <= move.time();
+        it -> FactExplainer.isFailure(it) && it.lastChange() * 1000 <= move.time();
     for (ResourceAssessment member : context.outermost(primitive).primitives().toList()) {
       if (node.flatMap(it -> context.findLastOperation(member.id(), it.id(), failed)).isPresent()) {
         Reason event = Relation.FAILED_ON.of(member.baseName(), move.source());
@@ -306,7 +338,8 @@ private List<ResourceAssessment> companionsOf(ResourceAssessment primitive) {
                   .or(() -> fenced.filter(wasStillAbsent))
                   .or(() -> findFailedMember(primitive, move))
                   .or(() -> context.checks.findBefore(move, primitive))
-                  .or(() -> findFailedCompanion(primitive, move)).orElse(Topic.UNIT_FAILED.of(source));
+                  .or(() -> findFailedCompanion(primitive, move))
+                  .orElse(Topic.UNIT_FAILED.of(source));
           case STANDBY -> Topic.WAS_PUT_INTO_STANDBY.of(source);
           case SHUTDOWN -> Topic.WAS_SHUT_DOWN.of(source);
           case OPERATOR -> explainCommand(primitive, source);

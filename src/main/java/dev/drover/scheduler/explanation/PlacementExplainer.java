@@ -1,6 +1,5 @@
 package dev.drover.scheduler.explanation;
 
-import dev.drover.model.task.Task;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.fact.Colocation;
@@ -8,6 +7,7 @@ import dev.drover.model.fact.NodeCriterion;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
+import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.reason.NodeScore;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.Condition;
@@ -51,30 +51,46 @@ final class PlacementExplainer {
     Reason withPast =
         findStay(primitive).isPresent()
             ? reason
-            : addFirstStart(context.past.addArrival(reason, primitive, Role.STARTED, node), primitive, node);
+            : addFirstStart(
+                context.past.addArrival(reason, primitive, Role.STARTED, node), primitive, node);
     return findMissedPromotion(primitive, node)
         .<Reason>map(missed -> new Pair(withPast, Joint.ASIDE, missed))
         .orElse(withPast);
   }
 
-  /** Stickiness keeps a resource on a node, but has not brought it there. */
-private Reason addFirstStart(Reason present, ResourceAssessment primitive, String node) {
-  if (present instanceof Reason.Arrived || !isOnlySticky(present)) { return present; }
-  return context.earlier.stream()
-      .filter(decision -> decision.transition().executedActions().stream().anyMatch(action -> action.task() == Task.START && primitive.id().equals(action.resource()) && node.equals(action.node())))
-      .findFirst()
-      .flatMap(start -> OnDemandExplanation.explainPlace(start, primitive.id(), node))
-      .filter(origin -> !isOnlySticky(origin))
-      .<Reason>map(origin -> new Reason.Started(origin, present))
-      .orElse(present);
-}
+  /** Stickiness or a tie keeps a resource on a node, but has not brought it there. */
+  private Reason addFirstStart(Reason present, ResourceAssessment primitive, String node) {
+    if (present instanceof Reason.Arrived || !(isOnlySticky(present) || present instanceof Tie)) {
+      return present;
+    }
+    return context.earlier.stream()
+        .filter(
+            decision ->
+                decision.transition().executedActions().stream()
+                    .anyMatch(
+                        action ->
+                            action.task() == Task.START
+                                && primitive.id().equals(action.resource())
+                                && node.equals(action.node())))
+        .findFirst()
+        .flatMap(start -> OnDemandExplanation.explainPlace(start, primitive.id(), node))
+        .filter(origin -> !isOnlySticky(origin) && !origin.equals(present))
+        .<Reason>map(origin -> new Reason.Started(origin, present))
+        .orElse(present);
+  }
 
-private static boolean isOnlySticky(Reason reason) {
-  return reason.find(Each.class).isEmpty() && reason.find(Outscored.class).map(Outscored::decisive)
-      .filter(factors -> !factors.isEmpty() && factors.stream().allMatch(NodeScore.Factor::isStickiness)).isPresent();
-}
+  private static boolean isOnlySticky(Reason reason) {
+    return reason.find(Each.class).isEmpty()
+        && reason
+            .find(Outscored.class)
+            .map(Outscored::decisive)
+            .filter(
+                factors ->
+                    !factors.isEmpty() && factors.stream().allMatch(NodeScore.Factor::isStickiness))
+            .isPresent();
+  }
 
-/** Returns why a primitive is placed on a node. */
+  /** Returns why a primitive is placed on a node. */
   Reason explain(ResourceAssessment primitive, String node) {
     return explain(
         primitive,
@@ -364,7 +380,8 @@ private static boolean isOnlySticky(Reason reason) {
         context.scoreOf(scored.id(), node).total(),
         Sentences.rows(
             context.scores.placementScore(scored, node),
-            scored.equals(primitive) ? List.of() : List.of(scored.baseName()), context.style),
+            scored.equals(primitive) ? List.of() : List.of(scored.baseName()),
+            context.style),
         null,
         List.of(),
         null);

@@ -1,8 +1,5 @@
 package dev.drover.scheduler.explanation;
 
-import dev.drover.scheduler.explanation.reason.Reason.NegativeAgentScore;
-import dev.drover.scheduler.explanation.reason.NodeScore;
-import org.jspecify.annotations.Nullable;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
@@ -20,6 +17,7 @@ import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.StoppedResourceExplainer.StopReason;
 import dev.drover.scheduler.explanation.reason.Answer;
 import dev.drover.scheduler.explanation.reason.Answer.State;
+import dev.drover.scheduler.explanation.reason.NodeScore;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.About;
 import dev.drover.scheduler.explanation.reason.Reason.Between;
@@ -45,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Explains where a promotable clone is promoted and why there, or why it is not promoted. */
 final class PromotionExplainer {
@@ -99,7 +98,11 @@ final class PromotionExplainer {
     Answer answer = Answer.of(context.outermost(clone).id(), state, List.of(), missing.reason());
     return Optional.of(
         new StoppedResource(
-            clone.id(), answer.subject(), Sentences.reasonOf(answer, context.style), missing.isStarting(), true));
+            clone.id(),
+            answer.subject(),
+            Sentences.reasonOf(answer, context.style),
+            missing.isStarting(),
+            true));
   }
 
   private int promotedMax(ResourceAssessment clone) {
@@ -260,8 +263,13 @@ final class PromotionExplainer {
             ? Condition.ONLY_INSTANCE
             : Condition.ALL_PROMOTED.by("promoted-max", promotedMax(clone));
       }
-      Reason obstacles = past.addSince(new Each(excluded, left), first, Role.PROMOTED, nodeName(chosen), excluded.keySet());
-return findScoreOfConstraint(clone, chosen, excluded).map(score -> score.insteadOf(obstacles)).orElse(obstacles); }
+      Reason obstacles =
+          past.addSince(
+              new Each(excluded, left), first, Role.PROMOTED, nodeName(chosen), excluded.keySet());
+      return findScoreOfConstraint(clone, chosen, excluded)
+          .map(score -> score.insteadOf(obstacles))
+          .orElse(obstacles);
+    }
     excluded
         .keySet()
         .removeIf(
@@ -274,21 +282,33 @@ return findScoreOfConstraint(clone, chosen, excluded).map(score -> score.instead
         : new Pair(new Each(excluded, left), Joint.AMONG_THE_REST, comparison);
   }
 
-  /** That others lack a score of the agent is not the cause if a move decides, or if the chosen one lacks it too. */
-private Optional<Reason> findScoreOfConstraint(ResourceAssessment clone, Candidate chosen, Map<String, Reason> excluded) {
-  boolean isMoved = context.scores.promotionScore(chosen).parts().stream().anyMatch(part -> part.factor().origin() == NodeScore.Origin.MOVE_COMMAND);
-  boolean lacksScore = chosen.terms().stream().anyMatch(term -> term.cause() instanceof AgentScore agent && !agent.isSet());
-  return candidates(clone).stream()
-      .filter(other -> (isMoved || lacksScore) && isWithoutScore(excluded.get(nodeName(other))))
-      .findFirst()
-      .map(other -> isMoved ? Topic.PROMOTED_BY_OPERATOR.of(nodeName(chosen)) : compare(chosen, other));
-}
+  /**
+   * That others lack a score of the agent is not the cause if a move decides, or if the chosen one
+   * lacks it too.
+   */
+  private Optional<Reason> findScoreOfConstraint(
+      ResourceAssessment clone, Candidate chosen, Map<String, Reason> excluded) {
+    boolean isMoved =
+        context.scores.promotionScore(chosen).parts().stream()
+            .anyMatch(part -> part.factor().origin() == NodeScore.Origin.MOVE_COMMAND);
+    boolean lacksScore =
+        chosen.terms().stream()
+            .anyMatch(term -> term.cause() instanceof AgentScore agent && !agent.isSet());
+    return candidates(clone).stream()
+        .filter(other -> (isMoved || lacksScore) && isWithoutScore(excluded.get(nodeName(other))))
+        .findFirst()
+        .map(
+            other ->
+                isMoved ? Topic.PROMOTED_BY_OPERATOR.of(nodeName(chosen)) : compare(chosen, other));
+  }
 
-private static boolean isWithoutScore(@Nullable Reason obstacle) {
-  return obstacle != null && obstacle.bare() instanceof Between between && between.relation() == Relation.SCORE_NOT_SET;
-}
+  private static boolean isWithoutScore(@Nullable Reason obstacle) {
+    return obstacle != null
+        && obstacle.bare() instanceof Between between
+        && between.relation() == Relation.SCORE_NOT_SET;
+  }
 
-/** Returns whether a node is unavailable, is promoted now, or has a good score from the agent. */
+  /** Returns whether a node is unavailable, is promoted now, or has a good score from the agent. */
   private boolean mightHaveWon(ResourceAssessment clone, String name, Candidate chosen) {
     NodeAssessment node = context.nodeNamed(name).orElseThrow();
     String attribute = context.scores.promotionAttribute(instance(chosen));
@@ -417,9 +437,7 @@ private static boolean isWithoutScore(@Nullable Reason obstacle) {
           .map(each -> context.stopped.explain(each, explained).reason())
           .orElse(Condition.NO_NODE_FOR_PROMOTION);
     }
-    boolean lacksAllScores =
-        byNode.values().stream()
-            .allMatch(PromotionExplainer::isWithoutScore);
+    boolean lacksAllScores = byNode.values().stream().allMatch(PromotionExplainer::isWithoutScore);
     Each each =
         new Each(
             byNode,
@@ -485,8 +503,12 @@ private static boolean isWithoutScore(@Nullable Reason obstacle) {
                     node.score(),
                     node.parts(),
                     candidate.score(),
-                    Sentences.rows(context.scores.promotionScore(candidate), List.of(), context.style),
-                    obstacles().find(clone, candidate).map(reason -> Sentences.clause(reason, context.style)).orElse(null)))
+                    Sentences.rows(
+                        context.scores.promotionScore(candidate), List.of(), context.style),
+                    obstacles()
+                        .find(clone, candidate)
+                        .map(reason -> Sentences.clause(reason, context.style))
+                        .orElse(null)))
         .orElse(node);
   }
 }

@@ -225,7 +225,8 @@ final class ResourceExplainer {
                             .min(Comparator.comparing(each -> !isSpare(each))))
                 .orElse(main)),
         withTrials
-            ? new CitationFilter(context).filter(context.citations.trace(answer.reason(), context.style))
+            ? new CitationFilter(context)
+                .filter(context.citations.trace(answer.reason(), context.style))
             : List.of(),
         primitives.stream()
             .filter(primitive -> primitive != main || isPromotable)
@@ -326,10 +327,11 @@ final class ResourceExplainer {
   }
 
   private Reason explainLeaving(Role role, String node) {
-    return selectFor(node, (role == Role.PROMOTED ? answerAboutPlace() : answer(main)).reason()); }
+    return selectFor(node, (role == Role.PROMOTED ? answerAboutPlace() : answer(main)).reason());
+  }
 
-/** Returns the part of the reason for a placement that speaks against a node. */
-static Reason selectFor(String node, Reason reason) {
+  /** Returns the part of the reason for a placement that speaks against a node. */
+  static Reason selectFor(String node, Reason reason) {
     for (Reason each : reason.all().toList()) {
       Reason onNode = each instanceof Each obstacles ? obstacles.byName().get(node) : null;
       if (onNode != null) {

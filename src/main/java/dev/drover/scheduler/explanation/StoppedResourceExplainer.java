@@ -167,7 +167,11 @@ final class StoppedResourceExplainer {
   StoppedResource describe(ResourceAssessment primitive) {
     Answer answer = answer(primitive);
     return new StoppedResource(
-        primitive.id(), answer.subject(), Sentences.reasonOf(answer, context.style), !answer.needsChange(), false);
+        primitive.id(),
+        answer.subject(),
+        Sentences.reasonOf(answer, context.style),
+        !answer.needsChange(),
+        false);
   }
 
   /** Returns the reason why a primitive does not run, and other ones that are true as well. */
@@ -272,7 +276,11 @@ final class StoppedResourceExplainer {
                 .to(node.name(), context.fencing.findObstacle(node))
                 .citing(obstacles.limit(1).toList());
     return StopReason.stopped(
-        new Reason.Cited(reason, List.of(), List.of(new StateReference(Kind.NODE, node.name(), "")), context.fencing.findConfirmation(node)));
+        new Reason.Cited(
+            reason,
+            List.of(),
+            List.of(new StateReference(Kind.NODE, node.name(), "")),
+            context.fencing.findConfirmation(node)));
   }
 
   /** Returns the reason if a rule keeps the resource stopped on all nodes. */
@@ -295,7 +303,8 @@ final class StoppedResourceExplainer {
                 fact instanceof Stays
                     ? context.past.addStop(context.facts.explain(fact), primitive)
                     : context.facts.explain(fact))
-.map(reason -> context.responses.addTo(reason, primitive)); }
+        .map(reason -> context.responses.addTo(reason, primitive));
+  }
 
   private Reason explainRemoved(ResourceAssessment primitive) {
     ResourceAssessment outermost = context.outermost(primitive);

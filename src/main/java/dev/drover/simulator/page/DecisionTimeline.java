@@ -26,9 +26,14 @@ final class DecisionTimeline {
   static Timeline of(String title, SimulatedDecision simulated) {
     TransitionPreview.Result preview = Objects.requireNonNull(simulated.preview());
     Decision after = Objects.requireNonNull(simulated.decisionAfter());
-after = after.withExplanation(after.explanation().inPlainWords(null, List.of(simulated.decision())));
+    after =
+        after.withExplanation(
+            after.explanation().inPlainWords(null, List.of(simulated.decision())));
     DecisionTimeline timeline = new DecisionTimeline();
-    Decision before = simulated.decision().withExplanation(simulated.decision().explanation().inPlainWords(null, List.of()));
+    Decision before =
+        simulated
+            .decision()
+            .withExplanation(simulated.decision().explanation().inPlainWords(null, List.of()));
     timeline.addState(before.assessment());
     timeline.addState(after.assessment());
     List<Occurrence> occurrences = new ArrayList<>();
@@ -58,7 +63,9 @@ after = after.withExplanation(after.explanation().inPlainWords(null, List.of(sim
             period("Before", before, problems, simulated.modifications()),
             period("After", after, List.of(), List.of())),
         timeline.recorder.finish(),
-        occurrences, null, null);
+        occurrences,
+        null,
+        null);
   }
 
   private static Period period(

@@ -170,6 +170,7 @@ public final class HistoryTimeline {
         occurrences.stream()
             .filter(each -> each.resource() == null || shown.contains(each.resource()))
             .toList(),
-        null, null);
+        null,
+        null);
   }
 }

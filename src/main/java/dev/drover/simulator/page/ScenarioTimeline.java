@@ -35,17 +35,19 @@ final class ScenarioTimeline {
   private record NodeStateChange(Instant time, String node, String state) {}
 
   private final Instant start;
-private final ScenarioNarrator narrator;
+  private final ScenarioNarrator narrator;
   private final TimelineRecorder recorder = new TimelineRecorder();
   private final List<Period> periods = new ArrayList<>();
   private final List<Occurrence> occurrences = new ArrayList<>();
 
-  private ScenarioTimeline(Instant start, ScenarioNarrator narrator) { this.narrator = narrator;
+  private ScenarioTimeline(Instant start, ScenarioNarrator narrator) {
+    this.narrator = narrator;
     this.start = start;
   }
 
   static Timeline of(Scenario scenario, List<StepReport> steps) {
-    ScenarioTimeline timeline = new ScenarioTimeline(scenario.startTime(), new ScenarioNarrator(scenario, steps));
+    ScenarioTimeline timeline =
+        new ScenarioTimeline(scenario.startTime(), new ScenarioNarrator(scenario, steps));
     steps.forEach(timeline::add);
     return new Timeline(
         scenario.name(),
@@ -53,7 +55,9 @@ private final ScenarioNarrator narrator;
         AssessmentReport.date(scenario.startTime()),
         timeline.periods,
         timeline.recorder.finish(),
-        timeline.occurrences, Downtime.describeAll(steps), Startup.of(scenario, steps).orElse(null));
+        timeline.occurrences,
+        Downtime.describeAll(steps),
+        Startup.of(scenario, steps).orElse(null));
   }
 
   private void add(StepReport step) {
@@ -76,7 +80,9 @@ private final ScenarioNarrator narrator;
             step.step().description(),
             millis(step.startTime()),
             millis(step.endTime()),
-            step.views().stream().map(view -> new View(view.members(), narrator.inPlainWords(view.decision()))).toList(),
+            step.views().stream()
+                .map(view -> new View(view.members(), narrator.inPlainWords(view.decision())))
+                .toList(),
             step.expectationResults(),
             Stream.concat(step.violations().stream(), step.errors().stream()).toList(),
             step.notes()));
@@ -169,10 +175,12 @@ private final ScenarioNarrator narrator;
         if (performed.action().kind() != ExecutorKind.PSEUDO) {
           found.add(
               OccurrenceFactory.ofAction(
-                  period,
-                  millis(performed.startTime()),
-                  millis(performed.endTime()),
-                  performed, narrator.inPlainWords(round.decision())).withReason(narrator.findReason(step, round, performed.action())));
+                      period,
+                      millis(performed.startTime()),
+                      millis(performed.endTime()),
+                      performed,
+                      narrator.inPlainWords(round.decision()))
+                  .withReason(narrator.findReason(step, round, performed.action())));
         }
       }
     }

@@ -1,20 +1,19 @@
 package dev.drover.simulator.page;
 
-import java.time.Duration;
 import dev.drover.format.Prose;
-import dev.drover.model.Role;
-import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.model.NaturalOrder;
-import dev.drover.simulator.scenario.ScenarioEvent.TimePasses;
+import dev.drover.model.Role;
 import dev.drover.simulator.StepReport;
+import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.scenario.Scenario;
-import java.util.stream.Collectors;
+import dev.drover.simulator.scenario.ScenarioEvent.TimePasses;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.TreeMap;
-import java.util.Map;
-import java.time.Instant;
-import java.util.Optional;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The first step of a scenario, if it only starts the services and nothing goes wrong.
@@ -30,26 +29,40 @@ record Startup(Duration end, String summary) {
     StepReport first = steps.get(0);
     boolean isUneventful =
         first.holds()
-            && first.appliedEvents().stream().allMatch(applied -> applied.event() instanceof TimePasses || applied.time().equals(first.startTime()))
-            && first.performedActions().stream().allMatch(each -> each.succeeded() && !OccurrenceFactory.isFencing(each.action()));
+            && first.appliedEvents().stream()
+                .allMatch(
+                    applied ->
+                        applied.event() instanceof TimePasses
+                            || applied.time().equals(first.startTime()))
+            && first.performedActions().stream()
+                .allMatch(each -> each.succeeded() && !OccurrenceFactory.isFencing(each.action()));
     if (steps.size() == 1 || scenario.beginsWithHistory() || !isUneventful) {
       return Optional.empty();
     }
     return first.stateChanges().stream()
         .filter(change -> !change.runningServices().values().stream().allMatch(Map::isEmpty))
         .reduce((earlier, later) -> later)
-        .map(last -> new Startup(Duration.between(scenario.startTime(), last.time()), "start-up: " + summarize(first, Downtime.findServices(steps))));
+        .map(
+            last ->
+                new Startup(
+                    Duration.between(scenario.startTime(), last.time()),
+                    "start-up: " + summarize(first, Downtime.findServices(steps))));
   }
 
   private static String summarize(StepReport step, List<String> services) {
     Map<String, List<String>> byNode = new TreeMap<>(NaturalOrder.NAMES);
     for (String service : services) {
       SimulatedMachines.rolesByMachine(step.servicesAfter(), service)
-          .forEach((node, role) -> byNode.computeIfAbsent(node, name -> new ArrayList<>()).add(service + (role == Role.PROMOTED ? " (promoted)" : "")));
+          .forEach(
+              (node, role) ->
+                  byNode
+                      .computeIfAbsent(node, name -> new ArrayList<>())
+                      .add(service + (role == Role.PROMOTED ? " (promoted)" : "")));
     }
     int count = byNode.values().stream().mapToInt(List::size).sum();
     if (count == 0 || count > MAX_NAMED) {
-      return "%s on %s".formatted(Prose.count(count, "service"), Prose.count(byNode.size(), "node"));
+      return "%s on %s"
+          .formatted(Prose.count(count, "service"), Prose.count(byNode.size(), "node"));
     }
     return byNode.entrySet().stream()
         .map(node -> node.getKey() + " runs " + String.join(", ", node.getValue()))

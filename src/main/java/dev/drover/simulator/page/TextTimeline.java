@@ -1,49 +1,52 @@
 package dev.drover.simulator.page;
 
-import org.jspecify.annotations.Nullable;
-import dev.drover.simulator.scenario.ScenarioEvent.TimePasses;
-import java.util.Optional;
-import dev.drover.model.ElapsedTime;
 import dev.drover.format.report.Columns;
+import dev.drover.model.ElapsedTime;
 import dev.drover.model.plan.Action;
-import dev.drover.model.plan.Decision;
 import dev.drover.model.status.InstanceName;
-import dev.drover.simulator.ElapsedTimes;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.report.ScenarioReport;
 import dev.drover.simulator.scenario.Scenario;
+import dev.drover.simulator.scenario.ScenarioEvent.TimePasses;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Writes a scenario for a terminal: events, actions with their reasons, and downtimes. */
 public final class TextTimeline {
   private record Row(Instant start, Instant end, List<String> cells) {}
 
   private final Instant start;
-private final ScenarioNarrator narrator;
+  private final ScenarioNarrator narrator;
   private final List<String> services;
   private final List<List<String>> table = new ArrayList<>();
 
-  private TextTimeline(Instant start, List<String> services, ScenarioNarrator narrator) { this.narrator = narrator;
+  private TextTimeline(Instant start, List<String> services, ScenarioNarrator narrator) {
+    this.narrator = narrator;
     this.start = start;
     this.services = services;
     table.add(List.of("Time", "Event or action", "Node", "Reason"));
   }
 
   /**
- * Creates the timeline of a scenario.
- *
- * @param showsStartup whether to list the actions of an uneventful start-up
- */
-public static String of(Scenario scenario, List<StepReport> steps, boolean showsStartup) {
-TextTimeline timeline = new TextTimeline(scenario.startTime(), Downtime.findServices(steps), new ScenarioNarrator(scenario, steps));
-Optional<Startup> folded = Startup.of(scenario, steps).filter(startup -> !showsStartup);
-folded.ifPresent(startup -> timeline.addStartup(startup, steps.get(0)));
-steps.stream().skip(folded.isPresent() ? 1 : 0).forEach(timeline::addStep);
+   * Creates the timeline of a scenario.
+   *
+   * @param showsStartup whether to list the actions of an uneventful start-up
+   */
+  public static String of(Scenario scenario, List<StepReport> steps, boolean showsStartup) {
+    TextTimeline timeline =
+        new TextTimeline(
+            scenario.startTime(),
+            Downtime.findServices(steps),
+            new ScenarioNarrator(scenario, steps));
+    Optional<Startup> folded = Startup.of(scenario, steps).filter(startup -> !showsStartup);
+    folded.ifPresent(startup -> timeline.addStartup(startup, steps.get(0)));
+    steps.stream().skip(folded.isPresent() ? 1 : 0).forEach(timeline::addStep);
     return "Scenario %s\n\n%s\n\nDowntime: %s\n%s\n"
         .formatted(
             scenario.name(),
@@ -53,12 +56,14 @@ steps.stream().skip(folded.isPresent() ? 1 : 0).forEach(timeline::addStep);
   }
 
   private void addStartup(Startup startup, StepReport step) {
-step.appliedEvents().stream().filter(applied -> !(applied.event() instanceof TimePasses)).forEach(applied -> addLine(applied.time(), List.of(applied.event().description())));
-addLine(start.plus(startup.end()), List.of(startup.summary()));
-ScenarioReport.describeResults(step, false).forEach(line -> table.add(List.of(line)));
-}
+    step.appliedEvents().stream()
+        .filter(applied -> !(applied.event() instanceof TimePasses))
+        .forEach(applied -> addLine(applied.time(), List.of(applied.event().description())));
+    addLine(start.plus(startup.end()), List.of(startup.summary()));
+    ScenarioReport.describeResults(step, false).forEach(line -> table.add(List.of(line)));
+  }
 
-private void addStep(StepReport step) {
+  private void addStep(StepReport step) {
     List<Row> rows = new ArrayList<>();
     for (StepReport.AppliedEvent applied : step.appliedEvents()) {
       rows.add(new Row(applied.time(), applied.time(), List.of(applied.event().description())));
@@ -66,7 +71,9 @@ private void addStep(StepReport step) {
     for (StepReport.DecisionRound round : step.rounds()) {
       round.performedActions().stream()
           .filter(this::isShown)
-          .forEach(performed -> rows.add(toRow(performed, narrator.findReason(step, round, performed.action()))));
+          .forEach(
+              performed ->
+                  rows.add(toRow(performed, narrator.findReason(step, round, performed.action()))));
     }
     for (WaitPeriod wait : WaitPeriod.allIn(step)) {
       rows.add(
@@ -112,7 +119,7 @@ private void addStep(StepReport step) {
     Action action = performed.action();
     String outcome = OccurrenceFactory.describeOutcome(performed);
     String task = OccurrenceFactory.describeTask(action, performed.service());
-    
+
     // A lost result follows the event that caused the loss.
     return new Row(
         performed.isResultLost() ? performed.endTime() : performed.startTime(),

@@ -22,7 +22,8 @@ record Timeline(
     List<Period> periods,
     List<NodeRow> nodes,
     List<Occurrence> occurrences,
-    @Nullable String downtime, @Nullable Startup startup) {
+    @Nullable String downtime,
+    @Nullable Startup startup) {
   /**
    * A part of the timeline at whose end the cluster has nothing left to do.
    *
@@ -73,8 +74,8 @@ record Timeline(
     /** The cluster did it. */
     ACTION,
     /** A signer waited for a block. */
-WAIT,
-/** A fencing device switched a node off, or tried to. */
+    WAIT,
+    /** A fencing device switched a node off, or tried to. */
     FENCING
   }
 
@@ -99,9 +100,14 @@ WAIT,
       boolean failed,
       boolean isRoutine,
       @Nullable Decision decision) {
-/** Returns the time at which it is listed: the end of an action, or the beginning of a wait. */
-long listedAt() { return kind == OccurrenceKind.WAIT ? from : to; }
+    /** Returns the time at which it is listed: the end of an action, or the beginning of a wait. */
+    long listedAt() {
+      return kind == OccurrenceKind.WAIT ? from : to;
+    }
 
-Occurrence withReason(@Nullable String other) { return new Occurrence(period, from, to, kind, node, resource, text, other, failed, isRoutine, decision); }
-}
+    Occurrence withReason(@Nullable String other) {
+      return new Occurrence(
+          period, from, to, kind, node, resource, text, other, failed, isRoutine, decision);
+    }
+  }
 }

@@ -49,8 +49,11 @@ final class TimelineJson {
     json.writeText("clock", timeline.clock());
     json.writeText("downtime", timeline.downtime());
     Startup startup = timeline.startup();
-if (startup != null) { json.writeText("startup", startup.summary()); json.writeNumber("startupEnd", startup.end().toMillis()); }
-json.writeTextList("whyArguments", source.whyArguments());
+    if (startup != null) {
+      json.writeText("startup", startup.summary());
+      json.writeNumber("startupEnd", startup.end().toMillis());
+    }
+    json.writeTextList("whyArguments", source.whyArguments());
     json.writeList("periods", timeline.periods(), this::write);
     json.writeList("nodes", timeline.nodes(), this::write);
     json.writeList("occurrences", timeline.occurrences(), this::write);
@@ -137,8 +140,10 @@ json.writeTextList("whyArguments", source.whyArguments());
     json.writeNumber("period", occurrence.period());
     json.writeNumber("from", occurrence.from());
     json.writeNumber("to", occurrence.to());
-    if (occurrence.listedAt() != occurrence.to()) { json.writeNumber("at", occurrence.listedAt()); }
-json.writeText("kind", occurrence.kind().name().toLowerCase(Locale.ROOT));
+    if (occurrence.listedAt() != occurrence.to()) {
+      json.writeNumber("at", occurrence.listedAt());
+    }
+    json.writeText("kind", occurrence.kind().name().toLowerCase(Locale.ROOT));
     json.writeText("node", occurrence.node());
     json.writeText("resource", occurrence.resource());
     json.writeText("text", occurrence.text());

@@ -1,9 +1,8 @@
 package dev.drover.simulator.page;
 
-import dev.drover.model.ElapsedTime;
 import dev.drover.format.DurationFormat;
+import dev.drover.model.ElapsedTime;
 import dev.drover.model.plan.HandoverWait;
-import dev.drover.simulator.ElapsedTimes;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.preview.HandoverPreview;
 import java.time.Instant;
@@ -62,8 +61,7 @@ record WaitPeriod(HandoverWait handover, Instant awaited, Instant from, Instant 
 
   /** Returns the reason, with its time counted from the start of the scenario. */
   String reason(Instant start) {
-    String time =
-        awaited.isBefore(start) ? awaited.toString() : ElapsedTime.format(start, awaited);
+    String time = awaited.isBefore(start) ? awaited.toString() : ElapsedTime.format(start, awaited);
     return "the handover needs a block made after %s (margin %s)"
         .formatted(time, DurationFormat.format(handover.margin()));
   }

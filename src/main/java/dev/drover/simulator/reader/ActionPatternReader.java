@@ -1,11 +1,11 @@
 package dev.drover.simulator.reader;
 
-import java.util.ArrayList;
-import dev.drover.simulator.scenario.ScenarioWarning;
 import dev.drover.format.yaml.KnownNames;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
+import dev.drover.simulator.scenario.ScenarioWarning;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ final class ActionPatternReader {
 
   private final ProblemCollector problemCollector;
   private final KnownNames names;
-private final List<ScenarioWarning> warnings = new ArrayList<>();
+  private final List<ScenarioWarning> warnings = new ArrayList<>();
 
   ActionPatternReader(ProblemCollector problemCollector, KnownNames names) {
     this.problemCollector = problemCollector;
@@ -44,11 +44,16 @@ private final List<ScenarioWarning> warnings = new ArrayList<>();
           text, "an action such as `start web`, `start web on node1` or `fence node1`");
     } else if (type.get().targetsNode()) {
       names.checkNode(words[1], text.position());
-if (hasNode) {
- String action = words[0] + " " + words[1];
- warnings.add(ScenarioWarning.of(text.position().line(), ScenarioWarning.Kind.UNKNOWN_NAME,
-   "`on %s` is not checked, because `%s` names only its target".formatted(words[3], action), "write `%s`".formatted(action)));
-}
+      if (hasNode) {
+        String action = words[0] + " " + words[1];
+        warnings.add(
+            ScenarioWarning.of(
+                text.position().line(),
+                ScenarioWarning.Kind.UNKNOWN_NAME,
+                "`on %s` is not checked, because `%s` names only its target"
+                    .formatted(words[3], action),
+                "write `%s`".formatted(action)));
+      }
       return new ActionPattern(type.get(), words[1], null);
     } else {
       names.checkResource(words[1], text.position());
@@ -64,6 +69,8 @@ if (hasNode) {
     return texts.stream().map(this::read).flatMap(Stream::ofNullable).toList();
   }
 
-/** Returns the parts of the actions read so far that have no effect. */
-List<ScenarioWarning> warnings() { return List.copyOf(warnings); }
+  /** Returns the parts of the actions read so far that have no effect. */
+  List<ScenarioWarning> warnings() {
+    return List.copyOf(warnings);
+  }
 }

@@ -1,6 +1,5 @@
 package dev.drover.simulator.reader;
 
-import dev.drover.simulator.scenario.ScenarioWarning;
 import dev.drover.format.Prose;
 import dev.drover.format.yaml.KnownNames;
 import dev.drover.format.yaml.MapReader;
@@ -14,6 +13,7 @@ import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
 import dev.drover.simulator.scenario.Expectation.NodeCondition;
 import dev.drover.simulator.scenario.Expectation.ResourceCondition;
+import dev.drover.simulator.scenario.ScenarioWarning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -305,6 +305,8 @@ final class ExpectationReader {
     return List.of(new Expectation.ReasonGiven(subject, mapReader.requiredText("says")));
   }
 
-/** Returns the parts of the expectations read so far that have no effect. */
-List<ScenarioWarning> warnings() { return actionReader.warnings(); }
+  /** Returns the parts of the expectations read so far that have no effect. */
+  List<ScenarioWarning> warnings() {
+    return actionReader.warnings();
+  }
 }

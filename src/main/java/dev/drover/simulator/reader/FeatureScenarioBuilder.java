@@ -123,7 +123,11 @@ public final class FeatureScenarioBuilder {
           "`Given the cluster in \"FILE\"`");
     }
     Scenario scenario = ScenarioReader.read(draft.toNode(), name, problems, onWarning);
-    return scenario.withOrigin(scenario.origin().withWarnings(Stream.concat(scenario.origin().warnings().stream(), warnings.stream()).toList()));
+    return scenario.withOrigin(
+        scenario
+            .origin()
+            .withWarnings(
+                Stream.concat(scenario.origin().warnings().stream(), warnings.stream()).toList()));
   }
 
   private YamlNode parse(AttachedText text) throws InputException {
@@ -173,7 +177,8 @@ public final class FeatureScenarioBuilder {
     }
 
     /** Whether there has been an event or an expectation. */
-boolean hasBegun() { return steps.size() > 1 || steps.get(0).isOver;
+    boolean hasBegun() {
+      return steps.size() > 1 || steps.get(0).isOver;
     }
 
     /** Adds a sentence. All events before an expectation happen together. */

@@ -1,11 +1,11 @@
 package dev.drover.simulator.warning;
 
+import dev.drover.model.Role;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.status.InstanceName;
-import dev.drover.model.Role;
-import dev.drover.simulator.scenario.ScenarioWarning.Kind;
-import dev.drover.simulator.scenario.ScenarioWarning;
 import dev.drover.simulator.scenario.Expectation;
+import dev.drover.simulator.scenario.ScenarioWarning;
+import dev.drover.simulator.scenario.ScenarioWarning.Kind;
 import java.util.Optional;
 
 /** Finds expectations about the absence of an instance whose name no machine knows. */
@@ -22,18 +22,28 @@ final class InstanceWarnings {
     return Optional.empty();
   }
 
-  private static Optional<ScenarioWarning> find(String name, String claim, PassedExpectation passed) {
+  private static Optional<ScenarioWarning> find(
+      String name, String claim, PassedExpectation passed) {
     String clone = InstanceName.primitiveOf(name);
-    if (clone.equals(name) || passed.step().views().stream().anyMatch(view -> isKnownToMachines(name, view.assessment()))) {
+    if (clone.equals(name)
+        || passed.step().views().stream()
+            .anyMatch(view -> isKnownToMachines(name, view.assessment()))) {
       return Optional.empty();
     }
     return Optional.of(
-        passed.warn(Kind.CANNOT_FAIL, "no machine knows a service by the name %s, so this is true even while that instance runs".formatted(name), "leave out the number, as in")
+        passed
+            .warn(
+                Kind.CANNOT_FAIL,
+                "no machine knows a service by the name %s, so this is true even while that instance runs"
+                    .formatted(name),
+                "leave out the number, as in")
             .withStep(SuggestedSteps.quote(clone) + " " + claim));
   }
 
   private static boolean isKnownToMachines(String name, ClusterAssessment assessment) {
     String base = InstanceName.primitiveOf(name);
-    return assessment.primitives().anyMatch(primitive -> primitive.unique() && primitive.baseName().equals(base));
+    return assessment
+        .primitives()
+        .anyMatch(primitive -> primitive.unique() && primitive.baseName().equals(base));
   }
 }

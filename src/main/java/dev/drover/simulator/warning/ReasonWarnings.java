@@ -86,13 +86,19 @@ final class ReasonWarnings {
         if (attempts.contains(attempt)) {
           Action action = attempt.action();
           String name = Objects.requireNonNullElse(action.resource(), pattern.target());
-          sources.add(() -> decision.explanation().inPlainWords(null, List.of()).explainAction(action).stream());
-// Expectations may quote the reason of release 0.6.0.
-sources.add(() -> decision.explanation().explainAction(action).stream());
+          sources.add(
+              () ->
+                  decision
+                      .explanation()
+                      .inPlainWords(null, List.of())
+                      .explainAction(action)
+                      .stream());
+          // Expectations may quote the reason of release 0.6.0.
+          sources.add(() -> decision.explanation().explainAction(action).stream());
           sources.add(() -> Stream.ofNullable(action.reason()));
           sources.add(() -> statedReasons(decision, name));
           sources.add(() -> decision.explanation().scoresInFavourOf(action));
-sources.add(() -> explainedReasons(decision, name, action.node()));
+          sources.add(() -> explainedReasons(decision, name, action.node()));
         }
       }
     }
@@ -154,7 +160,10 @@ sources.add(() -> explainedReasons(decision, name, action.node()));
         explanation.nodes().stream()
             .filter(each -> node == null || node.equals(each.node()))
             .flatMap(each -> node == null ? textsOf(each) : obstaclesOf(each));
-Stream<String> causes = Stream.concat(explanation.causes().stream(), explanation.scoreRules().stream().filter(rule -> node == null))
+    Stream<String> causes =
+        Stream.concat(
+                explanation.causes().stream(),
+                explanation.scoreRules().stream().filter(rule -> node == null))
             .flatMap(ReasonWarnings::textsOf);
     return Stream.of(Stream.ofNullable(explanation.detail()), ofNodes, causes)
         .flatMap(texts -> texts);
@@ -167,9 +176,12 @@ Stream<String> causes = Stream.concat(explanation.causes().stream(), explanation
             .flatMap(part -> Stream.of(part.name(), part.description())));
   }
 
-  private static Stream<String> obstaclesOf(SubjectExplanation.NodeSuitability node) { return Stream.concat(Stream.ofNullable(node.obstacle()), Stream.ofNullable(node.promotionObstacle())); }
+  private static Stream<String> obstaclesOf(SubjectExplanation.NodeSuitability node) {
+    return Stream.concat(
+        Stream.ofNullable(node.obstacle()), Stream.ofNullable(node.promotionObstacle()));
+  }
 
-private static Stream<String> textsOf(SubjectExplanation.Cause cause) {
+  private static Stream<String> textsOf(SubjectExplanation.Cause cause) {
     return Stream.concat(
         Stream.of(cause.text()), cause.causes().stream().flatMap(ReasonWarnings::textsOf));
   }

@@ -79,7 +79,8 @@ public final class ScenarioWarnings {
       return findEarlierViolation(invariant, passed)
           .or(() -> VacuityWarnings.find(invariant, passed));
     }
-return InstanceWarnings.find(expectation, passed).or(() -> VacuityWarnings.find(expectation, passed));
+    return InstanceWarnings.find(expectation, passed)
+        .or(() -> VacuityWarnings.find(expectation, passed));
   }
 
   private static Optional<ScenarioWarning> findEarlierViolation(

@@ -27,17 +27,17 @@ import org.jspecify.annotations.Nullable;
 final class ConditionCheck {
   private static final Pattern WHOLE_NUMBER = Pattern.compile("\\s*[+-]?\\d{1,18}(\\.0*)?\\s*");
   private static final Pattern VERSION = Pattern.compile("\\s*\\d+(\\.\\d+)*\\s*");
-  
 
   /** What is wrong with a condition, as the end of a sentence whose subject it is. */
   private record Mistake(String problem, String remedy) {}
 
   private final Configuration configuration;
-private final NodeNames names;
+  private final NodeNames names;
   private final Map<String, Set<String>> attributeValues = new HashMap<>();
 
   ConditionCheck(ClusterState state) {
-    this.configuration = state.configuration(); this.names = new NodeNames(state);
+    this.configuration = state.configuration();
+    this.names = new NodeNames(state);
     configuration.nodes().stream()
         .flatMap(node -> node.attributes().stream())
         .forEach(set -> set.values().forEach(this::addAttribute));
@@ -147,16 +147,31 @@ private final NodeNames names;
   }
 
   private Optional<Mistake> checkComparison(AttributeTest test) {
-    return checkAttributeName(test.attribute()).or(() -> checkNodeName(test)).or(() -> checkType(test));
+    return checkAttributeName(test.attribute())
+        .or(() -> checkNodeName(test))
+        .or(() -> checkType(test));
   }
 
   private Optional<Mistake> checkNodeName(AttributeTest test) {
- String value = test.value();
- if (value == null || !test.attribute().equals("#uname") || !test.source().equals("literal") || test.comparesOrder()) { return Optional.empty(); }
- return names.findIntendedNode(value).map(node -> new Mistake("names `%s`, which is no node".formatted(value), SpellingSuggestion.didYouMean(node)));
-}
+    String value = test.value();
+    if (value == null
+        || !test.attribute().equals("#uname")
+        || !test.source().equals("literal")
+        || test.comparesOrder()) {
+      return Optional.empty();
+    }
+    return names
+        .findIntendedNode(value)
+        .map(
+            node ->
+                new Mistake(
+                    "names `%s`, which is no node".formatted(value),
+                    SpellingSuggestion.didYouMean(node)));
+  }
 
-private Optional<Mistake> checkAttributeName(String attribute) { return names.findIntendedAttribute(attribute)
+  private Optional<Mistake> checkAttributeName(String attribute) {
+    return names
+        .findIntendedAttribute(attribute)
         .map(
             name ->
                 new Mistake(

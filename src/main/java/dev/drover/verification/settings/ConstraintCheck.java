@@ -37,11 +37,12 @@ final class ConstraintCheck {
   private final ClusterState state;
   private final Configuration configuration;
   private final ConstraintNameResolver names;
-private final NodeNames nodeNames;
+  private final NodeNames nodeNames;
   private final List<Finding> findings = new ArrayList<>();
 
   ConstraintCheck(ClusterState state) {
-    this.state = state; this.nodeNames = new NodeNames(state);
+    this.state = state;
+    this.nodeNames = new NodeNames(state);
     this.configuration = state.configuration();
     this.names = new ConstraintNameResolver(configuration);
   }
@@ -82,8 +83,10 @@ private final NodeNames nodeNames;
           .sets()
           .forEach(set -> checkRole(location, set.role() == null ? location.role() : set.role()));
     }
-    location.rules().forEach(rule -> checkAttribute(location.id(), "location", rule.scoreAttribute()));
-checkSets(location.id(), "location", location.sets(), Set.of("role", "score"));
+    location
+        .rules()
+        .forEach(rule -> checkAttribute(location.id(), "location", rule.scoreAttribute()));
+    checkSets(location.id(), "location", location.sets(), Set.of("role", "score"));
   }
 
   private void checkPattern(String id, String pattern) {
@@ -157,15 +160,22 @@ checkSets(location.id(), "location", location.sets(), Set.of("role", "score"));
           "remove `sequential: false`");
     }
     checkAttribute(id, "colocation", colocation.nodeAttribute());
-checkSets(id, "colocation", colocation.sets(), Set.of("role", "score", "ordering"));
+    checkSets(id, "colocation", colocation.sets(), Set.of("role", "score", "ordering"));
   }
 
   private void checkAttribute(String id, String type, @Nullable String attribute) {
- Optional.ofNullable(attribute).flatMap(nodeNames::findIntendedAttribute).ifPresent(intended ->
-   add(id, "the %s %s reads the attribute `%s`, which no node has".formatted(type, id, attribute), SpellingSuggestion.didYouMean(intended)));
-}
+    Optional.ofNullable(attribute)
+        .flatMap(nodeNames::findIntendedAttribute)
+        .ifPresent(
+            intended ->
+                add(
+                    id,
+                    "the %s %s reads the attribute `%s`, which no node has"
+                        .formatted(type, id, attribute),
+                    SpellingSuggestion.didYouMean(intended)));
+  }
 
-private boolean isTagOrTemplate(@Nullable String name) {
+  private boolean isTagOrTemplate(@Nullable String name) {
     return name != null && names.resolveMembers(name).isPresent();
   }
 

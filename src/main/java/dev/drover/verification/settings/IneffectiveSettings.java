@@ -108,7 +108,9 @@ public final class IneffectiveSettings {
     Optional<Finding> finding =
         option == null
             ? names.check(setting).or(() -> ParameterCheck.check(setting, referenced))
-            : uses.check(setting, option).or(() -> values.check(setting)).or(() -> OptionValueCheck.checkLength(setting, option));
+            : uses.check(setting, option)
+                .or(() -> values.check(setting))
+                .or(() -> OptionValueCheck.checkLength(setting, option));
     return finding.or(() -> ParameterCheck.checkSecretFile(setting));
   }
 }

@@ -1,7 +1,7 @@
 package dev.drover.verification.settings;
 
-import dev.drover.format.OptionDefinition.OptionType;
 import dev.drover.format.OptionDefinition;
+import dev.drover.format.OptionDefinition.OptionType;
 import dev.drover.model.AgentId;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.Configuration;
@@ -71,15 +71,24 @@ final class OptionValueCheck {
   }
 
   /** Reports a duration that is longer than any that the cluster keeps. */
-static Optional<Finding> checkLength(PlacedSetting setting, OptionDefinition option) {
- boolean isDuration = option.type() == OptionType.DURATION || option.type() == OptionType.SIGNED_DURATION;
- return DurationParser.parse(setting.value())
-   .filter(length -> isDuration && length.compareTo(DurationParser.MAXIMUM) > 0)
-   .map(length -> setting.misleads("`%s: %s` is cut to the longest possible duration, which is %d days and %d hours".formatted(setting.name(), setting.value(), DurationParser.MAXIMUM.toDays(), DurationParser.MAXIMUM.toHoursPart()),
-      "set at most %dh".formatted(DurationParser.MAXIMUM.toHours())));
-}
+  static Optional<Finding> checkLength(PlacedSetting setting, OptionDefinition option) {
+    boolean isDuration =
+        option.type() == OptionType.DURATION || option.type() == OptionType.SIGNED_DURATION;
+    return DurationParser.parse(setting.value())
+        .filter(length -> isDuration && length.compareTo(DurationParser.MAXIMUM) > 0)
+        .map(
+            length ->
+                setting.misleads(
+                    "`%s: %s` is cut to the longest possible duration, which is %d days and %d hours"
+                        .formatted(
+                            setting.name(),
+                            setting.value(),
+                            DurationParser.MAXIMUM.toDays(),
+                            DurationParser.MAXIMUM.toHoursPart()),
+                    "set at most %dh".formatted(DurationParser.MAXIMUM.toHours())));
+  }
 
-private static Optional<Finding> checkRecheckInterval(PlacedSetting setting) {
+  private static Optional<Finding> checkRecheckInterval(PlacedSetting setting) {
     return DurationParser.parse(setting.value())
         .filter(interval -> interval.isZero() || interval.compareTo(MAX_RECHECK_INTERVAL) > 0)
         .map(

@@ -1,6 +1,5 @@
 package dev.drover.verification.settings;
 
-import java.util.stream.IntStream;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds options that are misspelt, stand in the wrong place, or lack their policy. */
@@ -24,10 +24,10 @@ final class SettingNameCheck {
   /** Users choose names of their own, so only a very similar one counts as misspelt. */
   private static final int CHARACTERS_PER_EDIT = 6;
 
-/** With fewer words, counting the prefix, a common stem is likely to be a coincidence. */
-private static final int MIN_WORDS = 3;
+  /** With fewer words, counting the prefix, a common stem is likely to be a coincidence. */
+  private static final int MIN_WORDS = 3;
 
-private static final int STEM_LENGTH = 4;
+  private static final int STEM_LENGTH = 4;
 
   private static final List<String> CUSTOM_NAMES =
       Stream.of(
@@ -174,16 +174,30 @@ private static final int STEM_LENGTH = 4;
         .or(
             () ->
                 SpellingSuggestion.closest(
-                    PRODUCT_PREFIX + name.substring(custom.length()), CUSTOM_NAMES, edits)).or(() -> PolicyOption.ALL.stream().map(PolicyOption::name).filter(known -> differsInOneEnding(name, known)).findFirst()); }
+                    PRODUCT_PREFIX + name.substring(custom.length()), CUSTOM_NAMES, edits))
+        .or(
+            () ->
+                PolicyOption.ALL.stream()
+                    .map(PolicyOption::name)
+                    .filter(known -> differsInOneEnding(name, known))
+                    .findFirst());
+  }
 
-/** Whether two names have the same words, except that one ends differently, as in fence and fencing. */
-private static boolean differsInOneEnding(String name, String known) {
- String[] words = name.split("-", -1);
- String[] others = known.split("-", -1);
- if (words.length != others.length || words.length < MIN_WORDS) { return false; }
- int[] differing = IntStream.range(0, words.length).filter(i -> !words[i].equals(others[i])).toArray();
- return differing.length == 1 && words[differing[0]].regionMatches(0, others[differing[0]], 0, STEM_LENGTH);
-}
+  /**
+   * Whether two names have the same words, except that one ends differently, as in fence and
+   * fencing.
+   */
+  private static boolean differsInOneEnding(String name, String known) {
+    String[] words = name.split("-", -1);
+    String[] others = known.split("-", -1);
+    if (words.length != others.length || words.length < MIN_WORDS) {
+      return false;
+    }
+    int[] differing =
+        IntStream.range(0, words.length).filter(i -> !words[i].equals(others[i])).toArray();
+    return differing.length == 1
+        && words[differing[0]].regionMatches(0, others[differing[0]], 0, STEM_LENGTH);
+  }
 
   private static Optional<String> findVerySimilar(String name, List<String> known) {
     return SpellingSuggestion.closest(name, known, name.length() / CHARACTERS_PER_EDIT);

@@ -30,12 +30,14 @@ class TimelineOptionTest {
     String timeline = onTerminal(FAILOVER);
     assertThat(timeline).isEqualTo(piped("--timeline " + FAILOVER)).doesNotContain("fence-pcmk");
     assertThat(timeline.lines())
-        .hasSizeLessThan(27)
+        .hasSizeLessThan(19)
         .containsSubsequence(
+            "0:00:13 start-up: pcmk1 runs VIP1, peerservice; pcmk2 runs VIP2, ctzservice",
             "0:00:14 pcmk1 loses power",
             "0:00:31 peerservice waits pcmk2 the handover needs a block made after 0:00:36 (margin 5s)",
-            "0:00:40 stop ctzservice pcmk2 it must stay apart from Peer",
-            "0:00:43 start peerservice pcmk2 it follows VIP1",
+            "0:00:40 stop ctzservice pcmk2 Peer needs pcmk2, and they cannot share a node",
+            "0:00:43 start peerservice pcmk2 it moves from pcmk1, because pcmk1 was fenced (it did not answer)",
+            "0:00:46 start VIP2 pcmk1 it can run again, because pcmk1 is back",
             "Downtime: VIP1 28 s, peerservice 29 s, VIP2 8 s, ctzservice 12 s",
             "31 of 31 expectations passed in active-node-loses-power",
             "exit 0");
@@ -111,10 +113,30 @@ class TimelineOptionTest {
   }
 
   @Test
-  void clusterHasNoTimeline() {
+  void clusterFileHasTheLayoutOfATimelineOnATerminal() {
     String cluster = "--set-datetime 2026-01-05T08:00:00Z " + PAIR + "cluster.yaml";
-    assertThat(onTerminal(cluster)).isEqualTo(piped(cluster));
-    assertThat(piped("--timeline " + cluster)).contains("`--timeline` has no effect");
+    assertThat(onTerminal(cluster))
+        .isEqualTo(piped("--timeline " + cluster))
+        .contains("start VIP2 pcmk1 Peer waits to take over pcmk1")
+        .doesNotContain("Pseudo action", "no effect");
+    assertThat(piped(cluster))
+        .contains("Pseudo action")
+        .isEqualTo(onTerminal("--output-as=text " + cluster));
+    assertThat(piped("--timeline --run " + cluster)).contains("`--timeline` has no effect");
+  }
+
+  @Test
+  void optionListsTheActionsOfTheStartup() {
+    assertThat(piped("--show-startup " + FAILOVER))
+        .contains("0:00:02 start VIP2 pcmk1 Peer waits to take over pcmk1")
+        .doesNotContain("start-up:");
+  }
+
+  @Test
+  void eventfulStartupIsNotFolded() {
+    assertThat(onTerminal("scenarios/probes/that-fails.yaml"))
+        .contains("probe web: failed")
+        .doesNotContain("start-up:");
   }
 
   @Test
@@ -133,7 +155,9 @@ class TimelineOptionTest {
   @Test
   void promotableCloneIsDownWithoutItsPromotedInstance() {
     assertThat(onTerminal("scenarios/postgresql/postgresql-switchover.yaml"))
-        .contains("promote db node2 the constraint `db-clone-on-node2`", "Downtime: db 4 s,");
+        .contains(
+            "promote db node2 the promoted role moves from node1, because of the constraint `db-clone-on-node2`",
+            "Downtime: db 4 s,");
   }
 
   @Test

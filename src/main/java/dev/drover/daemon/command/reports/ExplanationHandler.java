@@ -1,8 +1,5 @@
 package dev.drover.daemon.command.reports;
 
-import dev.drover.format.report.SubjectExplanationReport.ReportForm;
-import java.util.List;
-import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.LeaderCommandContext;
@@ -12,12 +9,15 @@ import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.pair.TwoMemberFailover;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.format.report.SubjectExplanationReport;
+import dev.drover.format.report.SubjectExplanationReport.ReportForm;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.state.ClusterStateSnapshot;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -79,7 +79,8 @@ public final class ExplanationHandler {
       ClusterStateSnapshot snapshot,
       Map<String, String> fencingErrors) {
     DecisionExplanation answers = decision.explanation().withFencingErrors(fencingErrors);
-return (command.form() == ReportForm.JSON ? answers : answers.inPlainWords(null, List.of())).explainWithProof(command.subject())
+    return (command.form() == ReportForm.JSON ? answers : answers.inPlainWords(null, List.of()))
+        .explainWithProof(command.subject())
         .map(
             explanation ->
                 CommandResponse.ok(

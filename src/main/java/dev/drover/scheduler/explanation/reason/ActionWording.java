@@ -2,20 +2,19 @@ package dev.drover.scheduler.explanation.reason;
 
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.status.InstanceName;
-import dev.drover.scheduler.explanation.reason.Reason.Condition;
-import dev.drover.scheduler.explanation.reason.Reason.Noted;
+import dev.drover.scheduler.explanation.reason.Reason.Change;
+import dev.drover.scheduler.explanation.reason.Reason.ChangeKind;
 import dev.drover.scheduler.explanation.reason.Reason.Colocated;
+import dev.drover.scheduler.explanation.reason.Reason.Each;
+import dev.drover.scheduler.explanation.reason.Reason.Joint;
 import dev.drover.scheduler.explanation.reason.Reason.Link;
+import dev.drover.scheduler.explanation.reason.Reason.NeedsFencing;
+import dev.drover.scheduler.explanation.reason.Reason.Pair;
+import dev.drover.scheduler.explanation.reason.Reason.Reported;
+import dev.drover.scheduler.explanation.reason.Reason.Started;
+import dev.drover.scheduler.explanation.reason.Reason.Tie;
 import dev.drover.scheduler.explanation.reason.Reason.Via;
 import dev.drover.scheduler.explanation.reason.Reason.WasFenced;
-import dev.drover.scheduler.explanation.reason.Reason.NeedsFencing;
-import dev.drover.scheduler.explanation.reason.Reason.Reported;
-import dev.drover.scheduler.explanation.reason.Reason.Joint;
-import dev.drover.scheduler.explanation.reason.Reason.Pair;
-import dev.drover.scheduler.explanation.reason.Reason.Each;
-import dev.drover.scheduler.explanation.reason.Reason.Tie;
-import dev.drover.scheduler.explanation.reason.Reason.Started;
-import dev.drover.scheduler.explanation.reason.Reason.Change;
 
 /** Puts into words why an action happens: what it is part of, and what has caused that. */
 final class ActionWording {
@@ -36,19 +35,24 @@ final class ActionWording {
           case RESTARTS -> "it restarts";
           case STARTS -> "it is not running; %s is chosen";
           case IS_PROMOTED -> "an instance has to be promoted; %s is chosen";
-          case ENDS -> "";
+          case RESUMES -> "it can run again";
+          case ENDS -> "it cannot continue there";
         };
-    return opening.isEmpty() && !cause.isNoun
+    return change.kind() == ChangeKind.ENDS && !cause.isNoun
         ? cause.text
-        : (opening.isEmpty() ? "" : opening.formatted(change.node()) + ", ") + cause.afterBecause();
+        : opening.formatted(change.node()) + ", " + cause.afterBecause();
   }
 
   String of(Started started) {
     String origin =
-        started.origin().find(Tie.class)
+        started
+            .origin()
+            .find(Tie.class)
+            .filter(tie -> started.origin().find(Each.class).isEmpty())
             .map(tie -> "because the scores were equal and " + wording.of(tie.reason()))
             .orElseGet(() -> wording.summaries().toRemember(started.origin()));
-    String stay = wording.decider(started.reason()).map("; it stays because of "::concat).orElse("");
+    String stay =
+        wording.decider(started.reason()).map("; it stays because of "::concat).orElse("");
     return "it started there, " + origin + (wording.is(Wording.Length.SHORTER) ? "" : stay);
   }
 
@@ -74,7 +78,8 @@ final class ActionWording {
     } else if (reason instanceof Reported reported) {
       return Cause.clause(wording.glossary().namingNode(reported.node(), reported.text()));
     } else if (reason instanceof NeedsFencing fencing) {
-      return Cause.clause(Wording.note(fencing.node() + " has to be fenced", wording.of(fencing.reason())));
+      return Cause.clause(
+          Wording.note(fencing.node() + " has to be fenced", wording.of(fencing.reason())));
     } else if (reason instanceof WasFenced fenced) {
       return Cause.clause(describe(fenced));
     } else if (reason instanceof Via via && via.link() == Link.PRIMARY_THERE) {
@@ -82,11 +87,14 @@ final class ActionWording {
     } else if (reason instanceof Via via && via.link() == Link.PROMOTED_THERE) {
       return Cause.clause("it must run with the promoted instance of " + via.name());
     } else if (reason instanceof Colocated apart && isSeparation(apart)) {
-      return Cause.clause("%s needs %s, and they cannot share a node".formatted(ObstacleWording.other(apart), apart.node()));
-    } else if (reason instanceof Noted noted && noted.reason() == Condition.STOP_REQUIRED) {
-      return new Cause(wording.notes(noted.notes()), true);
+      return Cause.clause(
+          "%s needs %s, and they cannot share a node"
+              .formatted(ObstacleWording.other(apart), apart.node()));
     }
-    return wording.decider(reason).map(noun -> new Cause(noun, true)).orElseGet(() -> Cause.clause(wording.of(reason)));
+    return wording
+        .decider(reason)
+        .map(noun -> new Cause(noun, true))
+        .orElseGet(() -> Cause.clause(wording.of(reason)));
   }
 
   private static boolean isSeparation(Colocated colocated) {
@@ -100,6 +108,8 @@ final class ActionWording {
   private String describe(WasFenced fenced) {
     return fenced.fencing().isConfirmed()
         ? "an operator confirmed that %s is off".formatted(fenced.node())
-        : Wording.note(fenced.node() + " was fenced", wording.glossary().past(fenced.node(), fenced.fencing().reason()));
+        : Wording.note(
+            fenced.node() + " was fenced",
+            wording.glossary().past(fenced.node(), fenced.fencing().reason()));
   }
 }

@@ -73,7 +73,9 @@ final class EventWording {
                 : "%s {was|were} fenced",
             fenced.node())
         + wording.at(fencing.time())
-        + (omitsCause ? "" : ", because " + wording.glossary().past(fenced.node(), fencing.reason()));
+        + (omitsCause
+            ? ""
+            : ", because " + wording.glossary().past(fenced.node(), fencing.reason()));
   }
 
   String of(Moved moved) {

@@ -2,12 +2,12 @@ package dev.drover.scheduler.explanation.reason;
 
 import static java.util.Map.entry;
 
-import dev.drover.scheduler.explanation.reason.Reason.Clarified;
 import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
 import dev.drover.scheduler.explanation.reason.Reason.About;
 import dev.drover.scheduler.explanation.reason.Reason.AfterEvent;
 import dev.drover.scheduler.explanation.reason.Reason.Arrived;
 import dev.drover.scheduler.explanation.reason.Reason.CheckFailed;
+import dev.drover.scheduler.explanation.reason.Reason.Clarified;
 import dev.drover.scheduler.explanation.reason.Reason.Colocated;
 import dev.drover.scheduler.explanation.reason.Reason.Condition;
 import dev.drover.scheduler.explanation.reason.Reason.Contest;
@@ -40,7 +40,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the words of earlier releases, which the expectations in users' scenarios quote. */
-public enum FormerWording { RELEASE_0_6, RELEASE_0_4, RELEASE_0_3,
+public enum FormerWording {
+  RELEASE_0_6,
+  RELEASE_0_4,
+  RELEASE_0_3,
   RELEASE_0_2;
 
   /** The former words for one type of reason. They are null where today's apply. */
@@ -54,9 +57,9 @@ public enum FormerWording { RELEASE_0_6, RELEASE_0_4, RELEASE_0_3,
   /** The first row that has words for a reason counts. */
   private static final List<Row<?>> CLAUSES =
       List.of(
-new Row<>(RELEASE_0_6, Clarified.class, (it, words) -> words.of(it.former())),
-new Row<>(RELEASE_0_6, About.class, FormerWording::describeSharedMove),
-new Row<>(RELEASE_0_2, NeedsFencing.class, FormerWording::describeFencing),
+          new Row<>(RELEASE_0_6, Clarified.class, (it, words) -> words.of(it.former())),
+          new Row<>(RELEASE_0_6, About.class, FormerWording::describeSharedMove),
+          new Row<>(RELEASE_0_2, NeedsFencing.class, FormerWording::describeFencing),
           new Row<>(
               RELEASE_0_2, WasFenced.class, (it, words) -> words.of(Topic.OFFLINE.of(it.node()))),
           new Row<>(
@@ -173,6 +176,9 @@ new Row<>(RELEASE_0_2, NeedsFencing.class, FormerWording::describeFencing),
   /** A pattern has several entries if its rule does the work of several retired ones. */
   private static final List<RetiredReason> RETIRED_REASONS =
       List.of(
+          new RetiredReason(
+              "because of the handover",
+              "for this reason at the time: the transition requires it (the handover)"),
           new RetiredReason("#address\\b", "#ip-with-container"),
           new RetiredReason("#guest\\b", "#resource-with-container"),
           new RetiredReason("#inside\\b", "#resource-with-container"),
@@ -202,7 +208,11 @@ new Row<>(RELEASE_0_2, NeedsFencing.class, FormerWording::describeFencing),
   /** Returns the sentence of an answer as it is today, in full, and in each earlier release. */
   public static Stream<String> sentences(Answer answer) {
     return Stream.concat(
-            Stream.of(Sentences.first(answer), Sentences.first(answer, Style.PLAIN), Sentences.first(answer, RELEASE_0_6), Sentences.first(answer, RELEASE_0_4)),
+            Stream.of(
+                Sentences.first(answer),
+                Sentences.first(answer, Style.PLAIN),
+                Sentences.first(answer, RELEASE_0_6),
+                Sentences.first(answer, RELEASE_0_4)),
             Stream.concat(
                     Stream.of(Wording.FULL),
                     Stream.of(values()).map(release -> Wording.of(Wording.Length.FULL, release)))
@@ -235,14 +245,15 @@ new Row<>(RELEASE_0_2, NeedsFencing.class, FormerWording::describeFencing),
   }
 
   private static @Nullable String describeSharedMove(About about, Wording words) {
- return switch (about.topic()) {
-  case UNIT_FAILED -> words.say("it or a colocated resource failed on %s", about.names());
-  case MOVED_BY_OPERATOR -> words.say("an operator moved it or a colocated resource from %s", about.names());
-  default -> null;
- };
-}
+    return switch (about.topic()) {
+      case UNIT_FAILED -> words.say("it or a colocated resource failed on %s", about.names());
+      case MOVED_BY_OPERATOR ->
+          words.say("an operator moved it or a colocated resource from %s", about.names());
+      default -> null;
+    };
+  }
 
-private static String describeFencing(NeedsFencing fencing, Wording words) {
+  private static String describeFencing(NeedsFencing fencing, Wording words) {
     String need = words.say("%s {has|have} to be fenced", fencing.node());
     if (!fencing.isAwaited()) {
       return need + ", because " + fencing.reported();

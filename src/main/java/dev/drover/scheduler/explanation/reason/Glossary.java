@@ -1,9 +1,9 @@
 package dev.drover.scheduler.explanation.reason;
 
-import dev.drover.scheduler.explanation.reason.NodeScore.Origin;
 import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
-import java.util.function.Function;
+import dev.drover.scheduler.explanation.reason.NodeScore.Origin;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Has plain words for the terse reasons that built-in rules give. The rules keep their own words,
@@ -18,29 +18,38 @@ final class Glossary {
           "peer is no longer part of the cluster",
           new Predicate("{does|do} not answer", "did not answer"),
           "peer was lost before it had left, and its vote is needed",
-          new Predicate("stopped answering during a shutdown", "stopped answering during a shutdown"),
+          new Predicate(
+              "stopped answering during a shutdown", "stopped answering during a shutdown"),
           "peer has not been seen by the cluster",
           new Predicate("{has|have} never joined the cluster", "had never joined the cluster"),
           "peer failed Pacemaker membership criteria",
-          new Predicate("{is|are} not admitted to the cluster", "{was|were} not admitted to the cluster"),
+          new Predicate(
+              "{is|are} not admitted to the cluster", "{was|were} not admitted to the cluster"),
           "peer process is no longer available",
           new Predicate("{has|have} no daemon that answers", "had no daemon that answered"),
           "peer pending timed out on joining the process group",
           new Predicate("did not finish joining in time", "did not finish joining in time"),
           "deadman ticket was lost",
-          new Predicate("ran a service whose ticket was revoked", "ran a service whose ticket was revoked"),
+          new Predicate(
+              "ran a service whose ticket was revoked", "ran a service whose ticket was revoked"),
           "node is unclean",
           new Predicate("{is|are} in an unknown state", "{was|were} in an unknown state"));
 
   /** Noun phrases, by a pattern of the reason for a score. */
-private static final Map<String, String> OF_SCORES =
+  private static final Map<String, String> OF_SCORES =
       Map.of(
-          "a completed handover", "the new block that its handover waited for",
-          "its last signatures", "having signed there last",
-          "its follower", "the follower that runs there",
-          "its newer blocks", "the newer blocks there",
-"the wait of (.+)", "the takeover that $1 waits for there",
-"a running instance of (.+)", "the instance of $1 that still runs there");
+          "a completed handover",
+          "being able to sign there without a wait",
+          "its last signatures",
+          "having signed there last",
+          "its follower",
+          "the location of its follower",
+          "its newer blocks",
+          "the newer blocks there",
+          "the wait of (.+)",
+          "the takeover that $1 waits for there",
+          "a running instance of (.+)",
+          "the instance of $1 that still runs there");
 
   private final Wording wording;
 
@@ -63,7 +72,8 @@ private static final Map<String, String> OF_SCORES =
     return aboutNode("{it|they} ", node, reported, Predicate::past);
   }
 
-  private String aboutNode(String subject, String node, String reported, Function<Predicate, String> tense) {
+  private String aboutNode(
+      String subject, String node, String reported, Function<Predicate, String> tense) {
     Predicate predicate = wording.style().isPlain() ? OF_NODES.get(reported) : null;
     return predicate == null ? reported : wording.say(subject + tense.apply(predicate), node);
   }
@@ -72,7 +82,11 @@ private static final Map<String, String> OF_SCORES =
   String of(Factor factor) {
     String given = Phrases.of(factor);
     return wording.style().isPlain() && factor.origin() == Origin.BUILT_IN_RULE
-        ? OF_SCORES.entrySet().stream().filter(words -> given.matches(words.getKey())).findFirst().map(words -> given.replaceFirst(words.getKey(), words.getValue())).orElse(given)
+        ? OF_SCORES.entrySet().stream()
+            .filter(words -> given.matches(words.getKey()))
+            .findFirst()
+            .map(words -> given.replaceFirst(words.getKey(), words.getValue()))
+            .orElse(given)
         : given;
   }
 }

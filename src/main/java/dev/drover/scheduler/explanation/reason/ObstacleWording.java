@@ -83,9 +83,12 @@ final class ObstacleWording {
   }
 
   String of(Banned ban) {
- if (wording.style().isPlain() && ban.effect() == Effect.BANS && isNoun(ban.reason()) && !isRule(ban.reason())) {
-   return wording.say("it cannot run on %s because of %s", ban.node(), wording.of(ban.reason()));
- }
+    if (wording.style().isPlain()
+        && ban.effect() == Effect.BANS
+        && isNoun(ban.reason())
+        && !isRule(ban.reason())) {
+      return wording.say("it cannot run on %s due to %s", ban.node(), wording.of(ban.reason()));
+    }
     return wording.of(ban.reason())
         + (isNoun(ban.reason()) ? " " : ", which ")
         + wording.say(Phrases.of(ban.effect()), ban.node());
@@ -228,10 +231,13 @@ final class ObstacleWording {
   }
 
   private static boolean isRule(Reason reason) {
- return reason.find(About.class).filter(about -> about.topic() == Topic.RULE_APPLIES).isPresent();
-}
+    return reason
+        .find(About.class)
+        .filter(about -> about.topic() == Topic.RULE_APPLIES)
+        .isPresent();
+  }
 
-String ownRule(OwnRule rule, Effect effect) {
+  String ownRule(OwnRule rule, Effect effect) {
     Long until = rule.until();
     Reason event = rule.event();
     String text =

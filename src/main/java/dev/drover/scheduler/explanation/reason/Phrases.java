@@ -70,7 +70,7 @@ final class Phrases {
       case STOP_REQUIRED -> "the transition requires it";
       case EXTRA_COPY -> "another node runs it too, and that copy is kept";
       case MAY_BE_ACTIVE -> "an unfinished operation or migration may have left it active there";
-case ONLY_NODE -> "there is no other node";
+      case ONLY_NODE -> "there is no other node";
       case ONLY_INSTANCE -> "it has no other instance";
       case ALL_INSTANCES_RUN -> "all its instances run";
       case INSTANCES_PER_NODE -> "no node may run more instances";
@@ -116,9 +116,9 @@ case ONLY_NODE -> "there is no other node";
       case WAS_PUT_INTO_STANDBY -> "%s was put into standby";
       case UNIT_FAILED -> "a failure on %s";
       case MOVED_BY_OPERATOR -> "an operator moved it from %s";
-case PROMOTED_BY_OPERATOR -> "an operator moved the promoted role to %s";
-case HAS_RETURNED -> "%s is back";
-case RESTART_PREVENTED -> "`on-fail: %s` prevents its restart";
+      case PROMOTED_BY_OPERATOR -> "an operator moved the promoted role to %s";
+      case HAS_RETURNED -> "%s is back";
+      case RESTART_PREVENTED -> "`on-fail: %s` prevents its restart";
       case RESERVED_FOR -> "it is reserved for %s";
       case NOT_OPTED_IN -> "no constraint allows it on %s";
       case STARTS_ON -> "it starts on %s now";
@@ -164,10 +164,12 @@ case RESTART_PREVENTED -> "`on-fail: %s` prevents its restart";
       case SEPARATED -> "it cannot share a node with %2$s, which runs on %1$s";
       case FAILED_ON -> "%s failed on %s";
       case MOVED_FROM -> "an operator moved %s from %s";
-case STANDBY_BY_RULE -> "%s {is|are} in standby because of the rule \"%s\"";
-case MAINTENANCE_BY_RULE -> "%s {is|are} in maintenance because of the rule \"%s\"";
-case NEEDED_DURING_WAIT -> "%2$s waits to take over %1$s, and needs it there meanwhile";
-case TASK_FAILED -> "the %2$s of %1$s failed";
+      case STANDBY_BY_RULE -> "%s {is|are} in standby because of the rule \"%s\"";
+      case MAINTENANCE_BY_RULE -> "%s {is|are} in maintenance because of the rule \"%s\"";
+      case NEEDED_DURING_WAIT -> "%2$s waits to take over %1$s, and needs it there meanwhile";
+      case NEEDS_ROOM_FIRST ->
+          "%1$s needs the capacity of %2$s, which may stop only after %1$s has started";
+      case TASK_FAILED -> "the %2$s of %1$s failed";
       case GUEST_LOST -> "the guest node %s is lost, so %s has to be stopped first";
       case RAN_WITHOUT_TICKET ->
           "%s ran there when the ticket `%s` was revoked (loss-policy=fence)";
@@ -201,6 +203,7 @@ case TASK_FAILED -> "the %2$s of %1$s failed";
           isShort
               ? "%s cannot follow: %s"
               : "%1$s, which must be on the same node, cannot run on %3$s: %2$s";
+      case MEMBER_BANNED -> "%s is banned: %s";
       case CANNOT_RUN -> "%s cannot run there, because %s";
       case STOPPED -> "%s {does|do} not run, because %s";
       case FAILED_INTO_STANDBY -> "%s {is|are} in standby, because %s";

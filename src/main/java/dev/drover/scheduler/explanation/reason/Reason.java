@@ -55,11 +55,16 @@ public sealed interface Reason {
 
   /** Returns this reason without its evidence. */
   default Reason bare() {
-    if (this instanceof Clarified clarified) { return clarified.reason.bare(); }
-return this instanceof Cited cited ? cited.reason.bare() : this; }
+    if (this instanceof Clarified clarified) {
+      return clarified.reason.bare();
+    }
+    return this instanceof Cited cited ? cited.reason.bare() : this;
+  }
 
-/** Returns this reason in place of a vaguer one, which expectations may still quote. */
-default Reason insteadOf(Reason former) { return new Clarified(this, former); }
+  /** Returns this reason in place of a vaguer one, which expectations may still quote. */
+  default Reason insteadOf(Reason former) {
+    return new Clarified(this, former);
+  }
 
   /** Adds the conclusions of rules that this reason is based on. */
   default Reason citing(Collection<?> facts) {
@@ -143,7 +148,8 @@ default Reason insteadOf(Reason former) { return new Clarified(this, former); }
     PARAMETERS_CHANGED,
     MIGRATION_CYCLE,
     STOP_REQUIRED,
-    EXTRA_COPY, MAY_BE_ACTIVE,
+    EXTRA_COPY,
+    MAY_BE_ACTIVE,
     ONLY_NODE,
     ONLY_INSTANCE,
     ALL_INSTANCES_RUN,
@@ -209,7 +215,10 @@ default Reason insteadOf(Reason former) { return new Clarified(this, former); }
     WAS_LOST,
     WAS_PUT_INTO_STANDBY,
     UNIT_FAILED,
-    MOVED_BY_OPERATOR, PROMOTED_BY_OPERATOR, HAS_RETURNED, RESTART_PREVENTED,
+    MOVED_BY_OPERATOR,
+    PROMOTED_BY_OPERATOR,
+    HAS_RETURNED,
+    RESTART_PREVENTED,
     RESERVED_FOR,
     NOT_OPTED_IN,
     STARTS_ON,
@@ -264,7 +273,12 @@ default Reason insteadOf(Reason former) { return new Clarified(this, former); }
     ROOM_NEEDED,
     LEAVES_NO_PLACE,
     SEPARATED,
-    FAILED_ON, MOVED_FROM, STANDBY_BY_RULE, MAINTENANCE_BY_RULE, NEEDED_DURING_WAIT,
+    FAILED_ON,
+    MOVED_FROM,
+    STANDBY_BY_RULE,
+    MAINTENANCE_BY_RULE,
+    NEEDED_DURING_WAIT,
+    NEEDS_ROOM_FIRST,
     TASK_FAILED,
     GUEST_LOST,
     RAN_WITHOUT_TICKET,
@@ -324,6 +338,7 @@ default Reason insteadOf(Reason former) { return new Clarified(this, former); }
     PROMOTED_THERE,
     NOT_PROMOTED,
     DEPENDENT_BANNED,
+    MEMBER_BANNED,
     CANNOT_RUN,
     STOPPED,
     // These lead to a node.
@@ -898,39 +913,58 @@ default Reason insteadOf(Reason former) { return new Clarified(this, former); }
     }
   }
 
+  /** A reason that names the cause better than the one of release 0.6.0. */
+  record Clarified(Reason reason, Reason former) implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.of(reason);
+    }
 
-/** A reason that names the cause better than the one of release 0.6.0. */
-record Clarified(Reason reason, Reason former) implements Derived {
-  @Override
-  public String clause(Wording wording) { return wording.of(reason); }
+    @Override
+    public Optional<String> decider(Wording wording) {
+      return wording.decider(wording.former() == null ? reason : former);
+    }
+  }
 
-  @Override
-  public Optional<String> decider(Wording wording) { return wording.decider(wording.former() == null ? reason : former); }
-}
+  /** Why a node has to be fenced, in the words of the rule that has concluded it. */
+  record Reported(String node, String text) implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.glossary().present(node, text);
+    }
+  }
 
-/** Why a node has to be fenced, in the words of the rule that has concluded it. */
-record Reported(String node, String text) implements Reason {
-  @Override
-  public String clause(Wording wording) { return wording.glossary().present(node, text); }
-}
+  /** The change that an action is part of, with the node that it names, and its cause. */
+  record Change(ChangeKind kind, String node, Reason reason) implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.actions().of(this);
+    }
+  }
 
-/** The change that an action is part of, with the node that it names, and its cause. */
-record Change(ChangeKind kind, String node, Reason reason) implements Derived {
-  @Override
-  public String clause(Wording wording) { return wording.actions().of(this); }
-}
+  /** Lists what an action can be part of. */
+  enum ChangeKind {
+    STARTS,
+    RESTARTS,
+    RESUMES,
+    MOVES_FROM,
+    MOVES_TO,
+    IS_PROMOTED,
+    ROLE_MOVES_FROM,
+    ROLE_MOVES_TO,
+    ENDS;
 
-/** Lists what an action can be part of. */
-enum ChangeKind {
-  STARTS, RESTARTS, MOVES_FROM, MOVES_TO, IS_PROMOTED, ROLE_MOVES_FROM, ROLE_MOVES_TO, ENDS;
+    /** States this with a node and a cause. */
+    public Reason of(String node, Reason cause) {
+      return new Change(this, node, cause);
+    }
+  }
 
-  /** States this with a node and a cause. */
-  public Reason of(String node, Reason cause) { return new Change(this, node, cause); }
-}
-
-/** A resource got its node for one reason, and only its stickiness keeps it there. */
-record Started(Reason origin, Reason reason) implements Derived {
-  @Override
-  public String clause(Wording wording) { return wording.actions().of(this); }
-}
+  /** A resource got its node for one reason, and only its stickiness keeps it there. */
+  record Started(Reason origin, Reason reason) implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.actions().of(this);
+    }
+  }
 }

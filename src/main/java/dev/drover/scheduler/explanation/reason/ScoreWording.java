@@ -138,7 +138,8 @@ final class ScoreWording {
             .flatMap(factor -> withSeparation(factor, scores))
             .filter(
                 factor ->
-                    wording.isBeforeRelease05() || decisive.stream().noneMatch(factor::hasSameSource))
+                    wording.isBeforeRelease05()
+                        || decisive.stream().noneMatch(factor::hasSameSource))
             .toList();
     return ", because of "
         + list(decisive, unit)
@@ -221,7 +222,8 @@ final class ScoreWording {
   }
 
   String describe(Factor factor, List<String> owners) {
-    if (owners.isEmpty()) { return wording.glossary().of(factor);
+    if (owners.isEmpty()) {
+      return wording.glossary().of(factor);
     }
     if (factor.isStickiness()) {
       return stickinessOf(factor, wording.list(owners));

@@ -25,47 +25,63 @@ public final class Sentences {
   private static final int MAX_REMEMBERED_WORDS = 21;
 
   private static final int MAX_BRIEF_WORDS = 16;
-private static final int MAX_ACTION_WORDS = 26;
+  private static final int MAX_ACTION_WORDS = 26;
 
   private Sentences() {}
 
   /** Returns the first sentence of an answer, with as much detail as fits. */
-  public static String first(Answer answer) { return first(answer, Style.STABLE); }
+  public static String first(Answer answer) {
+    return first(answer, Style.STABLE);
+  }
 
-/** Returns the same in a style. */
-public static String first(Answer answer, Style style) {
-    return fit(wording -> wording.sentence(answer), maxWordsOf(answer), style) + "."; }
+  /** Returns the same in a style. */
+  public static String first(Answer answer, Style style) {
+    return fit(wording -> wording.sentence(answer), maxWordsOf(answer), style) + ".";
+  }
 
-private static int maxWordsOf(Answer answer) {
-// The words that name a member's group must not displace a reason.
-return MAX_WORDS + countWords(answer.subject()) - 1; }
+  private static int maxWordsOf(Answer answer) {
+    // The words that name a member's group must not displace a reason.
+    return MAX_WORDS + countWords(answer.subject()) - 1;
+  }
 
   /** Returns the first sentence in the words of an earlier release. */
   static String first(Answer answer, FormerWording release) {
     int maxWords = release == FormerWording.RELEASE_0_6 ? maxWordsOf(answer) : MAX_WORDS;
-return fit(wording -> Wording.of(wording.length(), release).sentence(answer), maxWords, Style.STABLE) + ".";
+    return fit(
+            wording -> Wording.of(wording.length(), release).sentence(answer),
+            maxWords,
+            Style.STABLE)
+        + ".";
   }
 
   /** Returns the same sentence without a limit; empty if the first sentence lacks nothing. */
-  public static Optional<String> inFull(Answer answer, Style style) { return Optional.of(full(style).sentence(answer) + ".") .filter(full -> !full.equals(first(answer, style)));
+  public static Optional<String> inFull(Answer answer, Style style) {
+    return Optional.of(full(style).sentence(answer) + ".")
+        .filter(full -> !full.equals(first(answer, style)));
   }
 
   /** Returns the part of the first sentence that gives the reason. */
   public static String reasonOf(Answer answer, Style style) {
     return fit(
         wording -> wording.of(answer.reason()),
-        MAX_WORDS - countWords(Wording.FULL.opening(answer)), style);
+        MAX_WORDS - countWords(Wording.FULL.opening(answer)),
+        style);
   }
 
   /** Returns a clause with all details. */
   public static String clause(Reason reason) {
-    return clause(reason, Style.STABLE); }
+    return clause(reason, Style.STABLE);
+  }
 
-/** Returns the same in a style. */
-public static String clause(Reason reason, Style style) { return full(style).of(reason); }
+  /** Returns the same in a style. */
+  public static String clause(Reason reason, Style style) {
+    return full(style).of(reason);
+  }
 
-/** Returns the plain reason of an action, for a row of a timeline. */
-public static String ofAction(Reason reason, Style style) { return fit(wording -> wording.of(reason), MAX_ACTION_WORDS, style); }
+  /** Returns the plain reason of an action, for a row of a timeline. */
+  public static String ofAction(Reason reason, Style style) {
+    return fit(wording -> wording.of(reason), MAX_ACTION_WORDS, style);
+  }
 
   /** Returns only the setting, rule or event that decided, for a cell of a table. */
   public static String brief(Reason reason) {
@@ -78,7 +94,8 @@ public static String ofAction(Reason reason, Style style) { return fit(wording -
   }
 
   /** Returns a sentence about a past move or restart. */
-  public static String past(String subject, Moved moved, Style style) { return full(style).events().past(subject, moved);
+  public static String past(String subject, Moved moved, Style style) {
+    return full(style).events().past(subject, moved);
   }
 
   /** Returns a sentence about the last fencing of a node, with its result. */
@@ -104,7 +121,8 @@ public static String ofAction(Reason reason, Style style) { return fit(wording -
    * Returns words such as {@code because of the rule "…"}, which stay true when the reason is gone.
    */
   public static String toRemember(Reason reason) {
-    return fit(wording -> wording.summaries().toRemember(reason), MAX_REMEMBERED_WORDS, Style.STABLE);
+    return fit(
+        wording -> wording.summaries().toRemember(reason), MAX_REMEMBERED_WORDS, Style.STABLE);
   }
 
   /**
@@ -158,9 +176,11 @@ public static String ofAction(Reason reason, Style style) { return fit(wording -
         + "…";
   }
 
-  private static Wording full(Style style) { return Wording.inStyle(Wording.Length.FULL, style); }
+  private static Wording full(Style style) {
+    return Wording.inStyle(Wording.Length.FULL, style);
+  }
 
-private static int countWords(String text) {
+  private static int countWords(String text) {
     return text.strip().split("\\s+", -1).length;
   }
 }

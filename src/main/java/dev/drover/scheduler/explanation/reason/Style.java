@@ -1,10 +1,10 @@
 package dev.drover.scheduler.explanation.reason;
 
 import dev.drover.model.ElapsedTime;
-import java.util.Locale;
-import java.time.format.DateTimeFormatter;
-import java.time.ZoneOffset;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +22,8 @@ public record Style(boolean isPlain, @Nullable Instant start) {
   /** Formats milliseconds since 1970. */
   String time(long millis) {
     Instant time = Instant.ofEpochMilli(millis);
-    return start == null || time.isBefore(start) ? DATE.format(time) : ElapsedTime.format(start, time);
+    return start == null || time.isBefore(start)
+        ? DATE.format(time)
+        : ElapsedTime.format(start, time);
   }
 }

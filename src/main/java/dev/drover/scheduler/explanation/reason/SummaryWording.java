@@ -61,6 +61,9 @@ final class SummaryWording {
   }
 
   Optional<String> decider(Noted noted) {
+    if (noted.reason() == Condition.STOP_REQUIRED && wording.former() == null) {
+      return Optional.of(wording.notes(noted.notes()));
+    }
     return wording
         .decider(noted.reason())
         .map(noun -> Wording.note(noun, wording.notes(noted.notes())));

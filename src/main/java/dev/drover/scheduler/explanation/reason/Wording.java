@@ -4,11 +4,7 @@ import dev.drover.scheduler.explanation.reason.Answer.State;
 import dev.drover.scheduler.explanation.reason.Reason.About;
 import dev.drover.scheduler.explanation.reason.Reason.Between;
 import dev.drover.scheduler.explanation.reason.Reason.WasFenced;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,7 +22,6 @@ public final class Wording {
   static final Wording FULL = of(Length.FULL, null);
 
   private static final Pattern FORMS = Pattern.compile("\\{([^|}]*)\\|([^|}]*)(?:\\|([^}]*))?}");
-  
 
   /** Lists how much is left out. The setting, event or rule that decided never is. */
   enum Length {
@@ -48,7 +43,7 @@ public final class Wording {
   }
 
   private final Length length;
- private final Style style;
+  private final Style style;
 
   /** The words of an earlier release; null for today's. */
   private final @Nullable FormerWording former;
@@ -60,22 +55,37 @@ public final class Wording {
   private final List<String> represented;
 
   private Wording(
-      Length length, Style style, @Nullable FormerWording former, String representative, List<String> represented) { this.length = length; this.style = style;
+      Length length,
+      Style style,
+      @Nullable FormerWording former,
+      String representative,
+      List<String> represented) {
+    this.length = length;
+    this.style = style;
     this.former = former;
     this.representative = representative;
     this.represented = represented;
   }
 
   static Wording of(Length length, @Nullable FormerWording former) {
-    return new Wording(length, Style.STABLE, former, "", List.of()); }
+    return new Wording(length, Style.STABLE, former, "", List.of());
+  }
 
-static Wording inStyle(Length length, Style style) { return new Wording(length, style, null, "", List.of()); }
+  static Wording inStyle(Length length, Style style) {
+    return new Wording(length, style, null, "", List.of());
+  }
 
-Style style() { return style; }
+  Style style() {
+    return style;
+  }
 
-Glossary glossary() { return new Glossary(this); }
+  Glossary glossary() {
+    return new Glossary(this);
+  }
 
-ActionWording actions() { return new ActionWording(this); }
+  ActionWording actions() {
+    return new ActionWording(this);
+  }
 
   Length length() {
     return length;
@@ -119,9 +129,12 @@ ActionWording actions() { return new ActionWording(this); }
   }
 
   boolean isBeforeRelease04() {
-    return former != null && former.compareTo(FormerWording.RELEASE_0_4) > 0; }
+    return former != null && former.compareTo(FormerWording.RELEASE_0_4) > 0;
+  }
 
-boolean isBeforeRelease05() { return former != null && former.compareTo(FormerWording.RELEASE_0_4) >= 0; }
+  boolean isBeforeRelease05() {
+    return former != null && former.compareTo(FormerWording.RELEASE_0_4) >= 0;
+  }
 
   String opening(Answer answer) {
     Object[] names = answer.names().stream().map(this::list).toArray();
@@ -155,7 +168,8 @@ boolean isBeforeRelease05() { return former != null && former.compareTo(FormerWo
     return is(Length.SHORTEST) ? "" : " at " + date(time);
   }
 
-  String date(long millis) { return style.time(millis);
+  String date(long millis) {
+    return style.time(millis);
   }
 
   String say(String phrase, String name, Object... more) {
