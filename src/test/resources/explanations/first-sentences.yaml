@@ -487,7 +487,8 @@ steps:
   - when: [shuts-down: n1]
 ---
 scenario: moved-by-command
-# why web: web runs on n2: it moved there at 2026-01-01 00:00:05Z, after an operator moved it or a colocated resource from n1; it stays because of a move by a command.
+# why web: web runs on n2: it moved there at 2026-01-01 00:00:05Z, after an operator moved it from n1; it stays because of a move by a command.
+# formerly web: web runs on n2: it moved there at 2026-01-01 00:00:05Z, after an operator moved it or a colocated resource from n1; it stays because of a move by a command.
 # formerly web: web runs on n2: its score there is the highest, INFINITY compared with 0 on n1, because of a move by a command (+INFINITY on n2).
 cluster:
   nodes: [n1, n2]

@@ -173,7 +173,7 @@ Feature: Steps that pass without checking what they say
     When node "ash" goes into standby
     Then the reason for "stop web on ash" contains "standby"
     And the reason for "shop" contains "standby"
-    # warning: contains "ash is in standby"
+    # warning: contains "it moves to oak, because ash is in standby"
     And the reason for "stop web on ash" contains "fencing"
     # warning: in no reason for `web`
     And the reason for "web" contains "fencing"

@@ -695,14 +695,15 @@ Settings without effect:
       These are the kinds of such settings, with examples:
 
       - a misspelt name: an unknown `x-drover-` option, the attribute `stanby`, a
-        key of a bundle, a parameter of a Compose project
+        key of a bundle, a parameter of a Compose project, a node or attribute in a
+        condition or colocation
       - the wrong place: `target-role` under `parameters`, any parameter of a
         systemd unit, `action` of a fencing device, `secret-file:` in a command
       - a missing prerequisite: `promoted-max` without `promotable`,
         `node-health-red` without its strategy, an option of a shipped policy
-        without that policy
+        without that policy, `utilization` without a `placement-strategy`
       - a value that is not followed: `on-fail: standby` for a stop,
-        `no-quorum-policy` in a pair, a negative stickiness
+        `no-quorum-policy` in a pair, a negative stickiness, a duration of 50 days
       - a condition: a node attribute in `options`, an agent in a location, `9.5`
         with `type: integer`, a set that another one always hides
       - a constraint: a colocation of two tags, a mandatory order after an

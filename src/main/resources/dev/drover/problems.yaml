@@ -187,7 +187,7 @@ Nodes and fencing:
     see: docs/maintenance.md
     text: |-
       A node is in standby, so no service can fail over to it.
-      `drover node unstandby NODE` ends that.
+      `drover node unstandby NODE` ends that, unless one of your rules causes it.
   node-standby-after-failure:
     text: |-
       A failure with `on-fail: standby` has put a node in standby. Fix the cause,

@@ -15,7 +15,8 @@ Steps that test less than they say:
       One of the following applies:
 
       - An event follows `Then`, so the test performs what it seems to check.
-      - A setting follows `Then` or an event, although it applies from the start.
+      - A setting follows an expectation or an event, although it applies from the
+        start.
 
       Use `When` or `Given`, or write the matching expectation, such as
       `node "a" is in standby`.
@@ -23,7 +24,7 @@ Steps that test less than they say:
     text: |-
       The ticket or attribute does not exist, a removed option or attribute was
       not set, or a new one differs slightly from a name in the configuration or
-      in a rule.
+      in a rule. Or a fencing names a second node, which is not checked.
 
       Correct the name.
   unnoticed-fault:

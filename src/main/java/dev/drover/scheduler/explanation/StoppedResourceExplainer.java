@@ -338,7 +338,9 @@ final class StoppedResourceExplainer {
           findStoppedPart(need.primary(), primitive).or(() -> findMissingMember(need, primitive));
       if (part.isPresent()) {
         List<StateReference> cited = NodeObstacleFinder.referencesTo(need);
-        return Optional.of(explainDependency(Link.PRIMARY_STOPPED, part.get(), cited, explained));
+        return Optional.of(
+            avoidCircle(
+                explainDependency(Link.PRIMARY_STOPPED, part.get(), cited, explained), primitive));
       }
     }
     return needs.stream()
@@ -354,6 +356,24 @@ final class StoppedResourceExplainer {
                 Optional.ofNullable(context.decision.placements().get(primitive.id()))
                     .map(ResourcePlacement::reason)
                     .map(reason -> StopReason.stopped(Topic.QUOTED.of(reason))));
+  }
+
+  /** A member whose failures have banned its whole group is the cause itself. */
+  private StopReason avoidCircle(StopReason byPrimary, ResourceAssessment primitive) {
+    boolean isCause =
+        byPrimary
+            .reason()
+            .all()
+            .anyMatch(
+                each ->
+                    each instanceof Via via
+                        && via.link() == Link.MEMBER_BANNED
+                        && via.name().equals(primitive.baseName()));
+    return isCause
+        ? explainNodes(primitive, true)
+            .map(own -> StopReason.stopped(own.insteadOf(byPrimary.reason())))
+            .orElse(byPrimary)
+        : byPrimary;
   }
 
   /**

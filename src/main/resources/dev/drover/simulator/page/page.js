@@ -480,7 +480,7 @@ function addKey() {
   const entries = [
     ['good', '', 'online'], ['doubtful', '', 'standby, maintenance or not yet fenced'], ['down', '', 'offline'],
     ['runs', '', 'runs (one colour per group)'], ['runs unpromoted', '', 'runs unpromoted'], ['runs failed', '', 'has failed'],
-    ['fencing', '', 'being fenced'], ['mark', '!', 'event'], ['mark failed', '✕', 'failed action'],
+    ['runs device', '', 'fencing device'], ['fencing', '', 'being fenced'], ['mark', '!', 'event'], ['mark failed', '✕', 'failed action'],
   ];
   document.getElementById('key').append(...entries.map(([style, sign, meaning]) => (
     element('li', {}, element('span', {class: `sample ${style}`, 'aria-hidden': 'true'}, sign), meaning))));

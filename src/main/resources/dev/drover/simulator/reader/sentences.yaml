@@ -437,7 +437,7 @@
   example: '"web" was not started on "node1" within 1 hour after "web" was stopped on "node1"'
 - expectation: {because: $1, says: $2}
   sentence: the reason for {string} contains {string}
-  example: the reason for "fence node1" contains "no longer part of the cluster"
+  example: the reason for "fence node1" contains "does not answer"
 - expectation: {rules-about: $1, mention: $2}
   sentence: the rules and facts about {string} mention {string}
   example: the rules and facts about "node1" mention "never been seen"

@@ -72,7 +72,7 @@ class SimulationPageTest {
   @Test
   void pageHasTheReasonsAndTheDowntimeOfTheTerminal() throws IOException {
     JsonNode data = readData(run("simulate", "--output-as=html", FAILOVER));
-    List<String> terminal = run("simulate", "--timeline", FAILOVER).lines().toList();
+    List<String> terminal = run("simulate", "--show-startup", FAILOVER).lines().toList();
 
     assertThat(terminal).contains("Downtime: " + data.path("downtime").asText());
     assertThat(data.get("occurrences"))
@@ -182,14 +182,13 @@ class SimulationPageTest {
     try (HeadlessBrowser browser = startBrowser()) {
       assertEquals(List.of(), browser.open(page));
       browser.click("[aria-label^='peerservice runs on pcmk2, Step 2']");
-      assertEquals(why("peerservice"), browser.evaluate(SENTENCE));
+      assertEquals(why("peerservice").replace("`", ""), browser.evaluate(SENTENCE));
       browser.press("ArrowDown");
       browser.press("Enter");
-      assertEquals(why("VIP2"), browser.evaluate(SENTENCE));
+      assertEquals(why("VIP2").replace("`", ""), browser.evaluate(SENTENCE));
       browser.click("[aria-label^='pcmk1: fence']");
       assertEquals(
-          "pcmk1 has to be fenced, because peer is no longer part of the cluster.",
-          browser.evaluate(SENTENCE));
+          "pcmk1 has to be fenced, because it does not answer.", browser.evaluate(SENTENCE));
       String withoutAnswer =
           """
           [...document.querySelectorAll('[role=gridcell], #events button')].filter((each) => {
@@ -198,6 +197,36 @@ class SimulationPageTest {
           }).map((each) => each.textContent).join()""";
       assertEquals("", browser.evaluate(withoutAnswer));
     }
+  }
+
+  @Test
+  void tableHasTheRowsOfTheTerminalAndTheChartHasAKey() throws IOException {
+    Path page =
+        Files.writeString(
+            folder.resolve("page.html"), run("simulate", "--output-as=html", FAILOVER));
+    String timesOfRows =
+        """
+        [...document.querySelectorAll('#events td:first-child')].filter((cell) => cell.offsetParent)
+          .filter((cell) => !cell.parentElement.textContent.includes('fence-pcmk'))
+          .map((cell) => cell.textContent).join()""";
+    try (HeadlessBrowser browser = startBrowser()) {
+      assertEquals(List.of(), browser.open(page));
+      assertEquals(timesOnTerminal(), browser.evaluate(timesOfRows));
+      browser.click("#startup");
+      assertThat(browser.evaluate(timesOfRows)).startsWith("0:00:00,0:00:02,0:00:03,");
+      assertThat(browser.evaluate("document.getElementById('key').innerText"))
+          .contains("offline", "being fenced");
+    }
+  }
+
+  private String timesOnTerminal() {
+    return String.join(
+        ",",
+        run("simulate", "--timeline", FAILOVER)
+            .lines()
+            .filter(line -> line.startsWith("0:"))
+            .map(line -> line.split(" ", 2)[0])
+            .toList());
   }
 
   /** Opens all pages as frames of one page, which is faster. They contain no explanations. */
