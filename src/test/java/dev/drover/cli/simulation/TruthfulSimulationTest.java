@@ -96,13 +96,13 @@ class TruthfulSimulationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"failure-timeout: 10min, 00:10:", "x-drover-retry-after: 2min, 00:02:"})
+  @CsvSource({"failure-timeout: 10min, 0:10:", "x-drover-retry-after: 2min, 0:02:"})
   void whyGivesTheTimeOfTheNextAttempt(String option, String time) throws IOException {
     String step =
         "when: [{fails: {resource: web, operation: start, times: always}}, {fails: {resource: web, operation: monitor}}]";
     String scenario = PAIR.formatted("", step).replace("failure-timeout: 10min", option);
     assertThat(output(scenario, "why", "web"))
-        .containsPattern("next attempt to start web is due at .*" + time);
+        .containsPattern("next attempt to start web is due at " + time);
   }
 
   @Test

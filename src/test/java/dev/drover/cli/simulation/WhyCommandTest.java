@@ -125,7 +125,7 @@ class WhyCommandTest {
     assertTrue(
         out.toString()
             .startsWith(
-                "VIP2, a member of Ctz, does not run: pcmk1 was fenced at 2026-01-01 00:00:31Z, and it cannot share a node with Peer, which runs on pcmk2 (colocation `Ctz-with-Peer`)."),
+                "VIP2, a member of Ctz, does not run: pcmk1 was fenced at 0:00:31, because it did not answer, and it cannot share a node with Peer, which runs on pcmk2 (colocation `Ctz-with-Peer`)."),
         out::toString);
     assertTrue(out.toString().contains("(scenarios/validator-pair/cluster.yaml:"), out::toString);
     assertEquals(64, why("Ctz", scenario, "--at", "99"));

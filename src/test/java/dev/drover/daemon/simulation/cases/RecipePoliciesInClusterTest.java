@@ -71,6 +71,24 @@ class RecipePoliciesInClusterTest {
   }
 
   @Test
+  void statusAndWhyNameTheRuleBehindAStandby() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(3, 0))) {
+      cluster.simulation.scheduler =
+          SchedulerLoader.create(Path.of("src/test/resources/explanations/causes/drain"));
+      cluster.start(cluster.configuration());
+      cluster.succeed("attribute-set", Map.of("node", "n1", "name", "repair", "value", "disk"));
+      cluster.runFor(Duration.ofSeconds(20));
+
+      String cause =
+          "n1 is in standby because of the rule \"A node that reports a repair is drained\"";
+      assertThat(cluster.succeed("status", Map.of()).replaceAll("\\s+", " "))
+          .contains(cause)
+          .doesNotContain("standby false", "unstandby");
+      assertThat(cluster.succeed("why", Map.of("subject", "n1"))).contains(cause);
+    }
+  }
+
+  @Test
   void nextLeaderKnowsWhichRuleMovedAResource() {
     try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(3, 0, Setup.Feature.SNAPSHOTS))) {
       cluster.simulation.scheduler =
