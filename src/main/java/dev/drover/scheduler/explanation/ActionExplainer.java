@@ -48,19 +48,25 @@ final class ActionExplainer {
       return Optional.empty();
     }
     return resource == null
-        ? context.nodeNamed(node).flatMap(target -> explain(action.task().known(), target))
+        ? context.nodeNamed(node).flatMap(target -> explain(action, target))
         : context.primitivesNamed(resource).stream()
             .findFirst()
             .flatMap(primitive -> explain(action.task().known(), primitive, node));
   }
 
-  private Optional<Reason> explain(Task task, NodeAssessment node) {
-    if (task == Task.SHUT_DOWN) {
+  private Optional<Reason> explain(Action action, NodeAssessment node) {
+    if (action.task() == Task.SHUT_DOWN) {
       return Optional.of(Topic.SHUTTING_DOWN.of(node.name()));
     }
-    return task == Task.FENCE && context.isFenced(node)
-        ? Optional.of(ChangeKind.ENDS.of(node.name(), context.fencing.findCause(node)))
-        : Optional.empty();
+    if (action.task() != Task.FENCE) {
+      return Optional.empty();
+    }
+    Optional<Reason> cause =
+        context.isFenced(node)
+            ? Optional.of(context.fencing.findCause(node))
+            : Optional.ofNullable(action.reason())
+                .map(text -> new Reason.Reported(node.name(), text));
+    return cause.map(found -> ChangeKind.ENDS.of(node.name(), found));
   }
 
   private Optional<Reason> explain(Task task, ResourceAssessment primitive, String node) {
@@ -75,11 +81,12 @@ final class ActionExplainer {
   }
 
   private Reason explainStart(ResourceAssessment primitive, String node) {
-    if (primitive.activeOn().contains(node)) {
+    if (primitive.activeOn().contains(node) && !isMigrating(primitive)) {
       return ChangeKind.RESTARTS.of(node, explainDeparture(primitive, Role.STARTED, node));
     }
-    if (!primitive.activeOn().isEmpty()) {
-      String source = primitive.activeOn().get(0);
+    String source =
+        primitive.activeOn().stream().filter(other -> !other.equals(node)).findFirst().orElse(null);
+    if (source != null) {
       return ChangeKind.MOVES_FROM.of(source, explainMove(primitive, source, node));
     }
     ResourceAssessment root = context.outermost(primitive);
@@ -95,6 +102,11 @@ final class ActionExplainer {
                 root.kind() == ResourceKind.CLONE
                     ? Topic.LACKS_INSTANCE.of(root.id())
                     : ChangeKind.STARTS.of(node, explainPlace(primitive, node)));
+  }
+
+  /** During a live migration, a primitive is active on both nodes. */
+  private boolean isMigrating(ResourceAssessment primitive) {
+    return context.findAction(primitive.id(), Task.MIGRATE_FROM).isPresent();
   }
 
   /** Explains the start of a primitive that an earlier transition has taken off its node. */
@@ -155,14 +167,25 @@ final class ActionExplainer {
       return Condition.MAY_BE_ACTIVE;
     }
     String next = context.placedNode(primitive.id()).orElse(null);
-    if (next != null && !primitive.activeOn().contains(next)) {
+    if (next != null
+        && !next.equals(node)
+        && (isMigrating(primitive) || !primitive.activeOn().contains(next))) {
       return ChangeKind.MOVES_TO.of(next, explainMove(primitive, node, next));
     }
     ChangeKind kind =
         node.equals(next) && context.findAction(primitive.id(), Task.START).isPresent()
             ? ChangeKind.RESTARTS
             : ChangeKind.ENDS;
-    return kind.of(node, explainDeparture(primitive, Role.STARTED, node));
+    Optional<Reason> shortage =
+        kind == ChangeKind.ENDS
+            ? context
+                .stopped
+                .explain(primitive)
+                .reason()
+                .find(Reason.TooFewInstances.class)
+                .map(Reason.class::cast)
+            : Optional.empty();
+    return shortage.orElseGet(() -> kind.of(node, explainDeparture(primitive, Role.STARTED, node)));
   }
 
   /** A primitive's own failure stops it, whatever keeps it from starting again. */

@@ -39,6 +39,9 @@ class FirstCauseTest {
       why signer scenarios/role-commands/another-signer-is-detected.yaml | after a failure on ash | (ok)
       why new scenarios/migration/competes-with-a-start.yaml | new needs the capacity of old, which may stop only after new has started | cannot run
       why small scenarios/placement/large-resource-first.yaml | it started there, because of a lack of capacity on a | already
+      simulate --timeline scenarios/guests/connected-guest-moves-live.yaml | migrate from machine b it moves from a | may run only once
+      simulate --timeline scenarios/clones/fewer-than-clone-min.yaml | stop web a dbs must start first with at least | stop web a no more
+      simulate --timeline scenarios/tickets/fence-the-promoted.yaml | ticket was revoked | deadman
       simulate --timeline scenarios/fencing/priority-delay.yaml | fence a as b sees it, a does not answer | peer is
       simulate --timeline scenarios/migration/target-is-lost-before-arrival.yaml | stop vm a it moves to c, because a is in standby | the fencing of b
       """)

@@ -2,6 +2,7 @@ package dev.drover.scheduler.explanation.reason;
 
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.status.InstanceName;
+import dev.drover.scheduler.explanation.reason.Reason.About;
 import dev.drover.scheduler.explanation.reason.Reason.Change;
 import dev.drover.scheduler.explanation.reason.Reason.ChangeKind;
 import dev.drover.scheduler.explanation.reason.Reason.Colocated;
@@ -13,6 +14,7 @@ import dev.drover.scheduler.explanation.reason.Reason.Pair;
 import dev.drover.scheduler.explanation.reason.Reason.Reported;
 import dev.drover.scheduler.explanation.reason.Reason.Started;
 import dev.drover.scheduler.explanation.reason.Reason.Tie;
+import dev.drover.scheduler.explanation.reason.Reason.Topic;
 import dev.drover.scheduler.explanation.reason.Reason.Via;
 import dev.drover.scheduler.explanation.reason.Reason.WasFenced;
 
@@ -75,6 +77,8 @@ final class ActionWording {
       return causeOf(pair.first());
     } else if (reason instanceof Tie tie) {
       return Cause.clause("the scores are equal and " + wording.of(tie.reason()));
+    } else if (reason instanceof About about && about.topic() == Topic.UNIT_FAILED) {
+      return new Cause(wording.of(about), true);
     } else if (reason instanceof Reported reported) {
       return Cause.clause(wording.glossary().namingNode(reported.node(), reported.text()));
     } else if (reason instanceof NeedsFencing fencing) {

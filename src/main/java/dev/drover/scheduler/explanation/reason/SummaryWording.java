@@ -62,7 +62,9 @@ final class SummaryWording {
 
   Optional<String> decider(Noted noted) {
     if (noted.reason() == Condition.STOP_REQUIRED && wording.former() == null) {
-      return Optional.of(wording.notes(noted.notes()));
+      // Rules give a noun phrase, other words, or none.
+      return Optional.of(wording.notes(noted.notes()))
+          .filter(words -> words.matches("(the|an?) .+"));
     }
     return wording
         .decider(noted.reason())
