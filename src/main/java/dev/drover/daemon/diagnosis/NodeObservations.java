@@ -5,6 +5,7 @@ import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.model.NodeKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.MigrationPhase;
+import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.ObservedAutostart;
 import dev.drover.model.fact.ObservedCluster;
 import dev.drover.model.fact.ObservedDeparture;
@@ -12,6 +13,7 @@ import dev.drover.model.fact.ObservedFencing;
 import dev.drover.model.fact.ObservedMode;
 import dev.drover.model.fact.ObservedNode;
 import dev.drover.model.fact.StartsAtBoot;
+import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.plan.Decision;
@@ -24,8 +26,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Describes the cluster and its nodes to the rules that find problems. */
 final class NodeObservations {
@@ -90,16 +94,29 @@ final class NodeObservations {
         && !observation.awaitsLostMember(name)) {
       addDeparture(node);
     }
-    if (node.standby()) {
+    // A failure has a problem of its own, and no attribute ends its standby.
+    if (node.standby() && (!node.standbyOnFail() || hasStandbyAttribute(name))) {
       addMode(
           name,
           "standby",
           decision.explanation().defeatedRequests().stream()
-              .anyMatch(request -> request.node().equals(name)));
+              .anyMatch(request -> request.node().equals(name)),
+          decision.explanation().findStandbyRule(name));
     }
     if (node.maintenance()) {
-      addMode(name, "maintenance", false);
+      addMode(name, "maintenance", false, decision.explanation().findMaintenanceRule(name));
     }
+  }
+
+  private boolean hasStandbyAttribute(String node) {
+    Stream<Map<String, String>> configured =
+        observation.state().configuration().nodes().stream()
+            .filter(each -> each.name().equals(node))
+            .map(each -> SettingSet.combine(each.attributes()));
+    return Stream.concat(
+            configured,
+            observation.state().status().findNode(node).map(NodeState::attributes).stream())
+        .anyMatch(attributes -> ValueParser.isTrue(attributes.getOrDefault("standby", "")));
   }
 
   private Optional<String> findFencingError(String node) {
@@ -134,7 +151,8 @@ final class NodeObservations {
             node.leftRunningCondition() == RecoveryWaitCondition.RETURN_OR_CONFIRMATION));
   }
 
-  private void addMode(String node, String attribute, boolean keepsResources) {
+  private void addMode(
+      String node, String attribute, boolean keepsResources, Optional<String> rule) {
     Optional<ConfigurationOverride> override =
         observation.findOverride(ConfigurationOverride.Kind.NODE_ATTRIBUTE, node, attribute);
     facts.add(
@@ -143,6 +161,7 @@ final class NodeObservations {
             attribute,
             override.isPresent(),
             override.map(ClusterObservation::since).orElse(""),
-            keepsResources));
+            keepsResources,
+            rule.orElse("")));
   }
 }

@@ -7,6 +7,7 @@ import dev.drover.model.fact.NodeCriterion;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
+import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.reason.NodeScore;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.Condition;
@@ -50,10 +51,43 @@ final class PlacementExplainer {
     Reason withPast =
         findStay(primitive).isPresent()
             ? reason
-            : context.past.addArrival(reason, primitive, Role.STARTED, node);
+            : addFirstStart(
+                context.past.addArrival(reason, primitive, Role.STARTED, node), primitive, node);
     return findMissedPromotion(primitive, node)
         .<Reason>map(missed -> new Pair(withPast, Joint.ASIDE, missed))
         .orElse(withPast);
+  }
+
+  /** Stickiness or a tie keeps a resource on a node, but has not brought it there. */
+  private Reason addFirstStart(Reason present, ResourceAssessment primitive, String node) {
+    if (present instanceof Reason.Arrived || !(isOnlySticky(present) || present instanceof Tie)) {
+      return present;
+    }
+    return context.earlier.stream()
+        .filter(
+            decision ->
+                decision.transition().executedActions().stream()
+                    .anyMatch(
+                        action ->
+                            action.task() == Task.START
+                                && primitive.id().equals(action.resource())
+                                && node.equals(action.node())))
+        .findFirst()
+        .flatMap(start -> OnDemandExplanation.explainPlace(start, primitive.id(), node))
+        .filter(origin -> !isOnlySticky(origin) && !origin.equals(present))
+        .<Reason>map(origin -> new Reason.Started(origin, present))
+        .orElse(present);
+  }
+
+  private static boolean isOnlySticky(Reason reason) {
+    return reason.find(Each.class).isEmpty()
+        && reason
+            .find(Outscored.class)
+            .map(Outscored::decisive)
+            .filter(
+                factors ->
+                    !factors.isEmpty() && factors.stream().allMatch(NodeScore.Factor::isStickiness))
+            .isPresent();
   }
 
   /** Returns why a primitive is placed on a node. */
@@ -342,11 +376,12 @@ final class PlacementExplainer {
     Optional<Reason> obstacle = context.obstacles.find(scored.id(), node);
     return new NodeSuitability(
         node.name(),
-        obstacle.map(Sentences::clause).orElse(null),
+        obstacle.map(reason -> Sentences.clause(reason, context.style)).orElse(null),
         context.scoreOf(scored.id(), node).total(),
         Sentences.rows(
             context.scores.placementScore(scored, node),
-            scored.equals(primitive) ? List.of() : List.of(scored.baseName())),
+            scored.equals(primitive) ? List.of() : List.of(scored.baseName()),
+            context.style),
         null,
         List.of(),
         null);

@@ -48,6 +48,11 @@ final class TimelineJson {
     json.writeText("description", timeline.description());
     json.writeText("clock", timeline.clock());
     json.writeText("downtime", timeline.downtime());
+    Startup startup = timeline.startup();
+    if (startup != null) {
+      json.writeText("startup", startup.summary());
+      json.writeNumber("startupEnd", startup.end().toMillis());
+    }
     json.writeTextList("whyArguments", source.whyArguments());
     json.writeList("periods", timeline.periods(), this::write);
     json.writeList("nodes", timeline.nodes(), this::write);
@@ -135,6 +140,9 @@ final class TimelineJson {
     json.writeNumber("period", occurrence.period());
     json.writeNumber("from", occurrence.from());
     json.writeNumber("to", occurrence.to());
+    if (occurrence.listedAt() != occurrence.to()) {
+      json.writeNumber("at", occurrence.listedAt());
+    }
     json.writeText("kind", occurrence.kind().name().toLowerCase(Locale.ROOT));
     json.writeText("node", occurrence.node());
     json.writeText("resource", occurrence.resource());

@@ -13,6 +13,7 @@ import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
 import dev.drover.simulator.scenario.Expectation.NodeCondition;
 import dev.drover.simulator.scenario.Expectation.ResourceCondition;
+import dev.drover.simulator.scenario.ScenarioWarning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -302,5 +303,10 @@ final class ExpectationReader {
       names.checkResourceOrNode(InstanceName.primitiveOf(subject), textPosition);
     }
     return List.of(new Expectation.ReasonGiven(subject, mapReader.requiredText("says")));
+  }
+
+  /** Returns the parts of the expectations read so far that have no effect. */
+  List<ScenarioWarning> warnings() {
+    return actionReader.warnings();
   }
 }
