@@ -87,7 +87,7 @@ public sealed interface ProgramFormat {
     }
 
     private static ProgramFormat readScript(String line) {
-      if (line.matches("[ \t]*[^ \t]+\r")) {
+      if (line.matches("[ \t]*(\\S*/env[ \t]+)?[^ \t]+\r")) {
         return new Broken("has Windows line endings");
       }
       return line.isBlank() ? new Opaque() : new Script(List.of(line.strip().split("[ \t]+")));

@@ -154,8 +154,8 @@ class SwitchoverRulesTest {
 
   private static long secondsOfSilence(Case given) {
     if (given.has("justNow")) {
-      return 4;
+      return 29;
     }
-    return given.has("aMinute") ? 60 : 5;
+    return given.has("aMinute") ? 60 : 30;
   }
 }

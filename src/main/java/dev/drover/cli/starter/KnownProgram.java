@@ -1,5 +1,6 @@
 package dev.drover.cli.starter;
 
+import dev.drover.format.configuration.CheckEndpoint;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -7,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Lists the programs whose configuration a starter can have checked, as Debian packages them. */
 enum KnownProgram {
   /** {@code nginx -t} also binds the addresses, of which an idle node lacks the one that moves. */
-  NGINX("nginx", 80, "! nginx -t 2>&1 | grep -F '[emerg]' | grep -vF 'bind()' >&2"),
+  NGINX("nginx", 80, "! nginx -t 2>&1 | grep '\\[emerg]' | grep -vF 'bind()' >&2"),
   APACHE("apache2", 80, "apache2ctl -t"),
   HAPROXY("haproxy", null, "haproxy -c -q -f /etc/haproxy/haproxy.cfg");
 
@@ -24,12 +25,18 @@ enum KnownProgram {
     this.configurationCheck = configurationCheck;
   }
 
-  /** Adds the checks of a unit's program, if that is known. */
-  static void addChecks(TemplateValues values, ServiceUnit unit) {
+  /**
+   * Adds the checks of a unit's program, if that is known.
+   *
+   * @param checkUrl the page that each node requests from its own service; null if there is none
+   */
+  static void addChecks(TemplateValues values, ServiceUnit unit, @Nullable String checkUrl) {
+    Optional<Integer> checkedPort =
+        Optional.ofNullable(checkUrl).flatMap(CheckEndpoint::parseUrl).map(CheckEndpoint::port);
     Optional<KnownProgram> program = find(unit);
     values
         .put("configuration-check", program.map(each -> each.configurationCheck).orElse(null))
-        .put("port-check", usualPortOf(unit).map(KnownProgram::checkThatIsFree).orElse(null))
+        .put("port-check", usualPortOf(unit).map(usual -> checkThatIsFree(unit, checkedPort.orElse(usual))).orElse(null))
         .put("has-checks", values.has("check-url") || program.isPresent() ? "yes" : null);
   }
 
@@ -42,8 +49,12 @@ enum KnownProgram {
     return Stream.of(values()).filter(each -> each.unit.equals(unit.name())).findFirst();
   }
 
-  /** A program that listens at one address of the node may well share the port. */
-  private static String checkThatIsFree(int port) {
-    return "! ss -Hltnp | grep -E ' (0.0.0.0|\\*|\\[::\\]):%d ' >&2".formatted(port);
+  /**
+   * A program that listens at one address of the node may well share the port. The check of the
+   * configuration holds it for a moment, and may then be listed without a name.
+   */
+  private static String checkThatIsFree(ServiceUnit unit, int port) {
+    return "! ss -Hltnp | grep -E ' (0.0.0.0|\\*|\\[::\\]):%d .*users:' | grep -vw %s >&2"
+        .formatted(port, unit.name());
   }
 }

@@ -52,7 +52,7 @@ final class ProxyStarterCommand extends StarterCommand {
             .put("agent", unit.agent())
             .put("check-url", OptionValues.url("--check-url", checkUrl));
     List<String> preparations = new ArrayList<>(addressOptions.addTo(values, address));
-    KnownProgram.addChecks(values, unit);
+    KnownProgram.addChecks(values, unit, checkUrl);
     // The page of a check often has a port of its own, which says nothing about the clients.
     KnownProgram.usualPortOf(unit)
         .ifPresent(

@@ -69,7 +69,7 @@ final class ServiceStarterCommand extends StarterCommand {
             .put("agent", unit.agent())
             .put("check-url", OptionValues.url("--check-url", checkUrl));
     List<String> preparations = new ArrayList<>(addressOptions.addTo(values, address));
-    KnownProgram.addChecks(values, unit);
+    KnownProgram.addChecks(values, unit, checkUrl);
     if (address != null) {
       values.put("endpoint", findEndpoint(unit, FloatingAddress.parse(address)).orElse(null));
     }

@@ -11,9 +11,14 @@ import java.util.stream.Stream;
  *
  * @param replacements the overrides that take the place of its present ones; empty to keep those
  *     until it has ended
+ * @param isServing whether the service is up on the target, and its checks have passed
  */
 public record SwitchoverStep(
-    SwitchoverProgress progress, List<ConfigurationOverride> replacements) {
+    SwitchoverProgress progress, List<ConfigurationOverride> replacements, boolean isServing) {
+  SwitchoverStep(SwitchoverProgress progress, List<ConfigurationOverride> replacements) {
+    this(progress, replacements, false);
+  }
+
   static SwitchoverStep of(SwitchoverProgress progress) {
     return new SwitchoverStep(
         progress.hasEnded()

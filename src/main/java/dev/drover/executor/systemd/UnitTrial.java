@@ -43,6 +43,8 @@ final class UnitTrial {
   private static final Pattern SYSTEM_LOADER =
       Pattern.compile("(/usr)?/lib\\w*/([\\w-]+/)?ld[\\w.-]*\\.so[\\d.]*");
 
+  private static final Pattern WRAPPER = Pattern.compile(".*/((ba|da)?sh|env)");
+
   private static final Pattern LIBRARY_PATH =
       Pattern.compile("\"(LD_LIBRARY_PATH=[^\"]*)\"|(?:^| )(LD_LIBRARY_PATH=\\S*)");
 
@@ -82,7 +84,9 @@ final class UnitTrial {
   ExaminationResult run() {
     Path program = unit.findMainProgram().orElse(null);
     if (program == null) {
-      return ExaminationResult.PASSED;
+      return unit.value("ExecStart").contains("ignore_errors=yes")
+          ? ExaminationResult.assumed("its command may fail, so its libraries are not tried")
+          : ExaminationResult.PASSED;
     }
     if (unit.hasOwnRoot()
         || Stream.of("BindPaths", "BindReadOnlyPaths", "TemporaryFileSystem", "MountImages")
@@ -235,6 +239,13 @@ final class UnitTrial {
     Matcher version = MISSING_VERSION.matcher(result.errorOutput());
     return version.find()
         ? ExaminationResult.failed(describeLoad(program, version.group(1)))
+        : judgeWrapper(program);
+  }
+
+  private static ExaminationResult judgeWrapper(Path program) {
+    return WRAPPER.matcher(program.toString()).matches()
+            || ProgramFormat.of(program) instanceof ProgramFormat.Script
+        ? ExaminationResult.assumed("the programs that `%s` starts are not tried".formatted(program))
         : ExaminationResult.PASSED;
   }
 

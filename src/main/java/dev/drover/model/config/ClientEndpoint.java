@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The place at which a service answers its clients. A switchover asks there from other nodes.
  *
- * @param resource the primitive that has the option
+ * @param resource the resource that has the option
  * @param address a URL, or a host and a TCP port
  */
 public record ClientEndpoint(String resource, String address) {
@@ -18,19 +18,23 @@ public record ClientEndpoint(String resource, String address) {
   /** The name of the check by which a node asks. */
   public static final String CHECK_NAME = "answers-at";
 
-  /** Returns the endpoints of some primitives. */
+  /** Returns the endpoints of some primitives, and of the groups and clones that contain them. */
   public static List<ClientEndpoint> of(
       Collection<String> primitives, Configuration configuration) {
-    return primitives.stream().flatMap(name -> find(name, configuration).stream()).toList();
+    return configuration
+        .allResources()
+        .filter(
+            resource ->
+                resource.selfAndDescendants().anyMatch(part -> primitives.contains(part.id())))
+        .flatMap(resource -> of(resource).stream())
+        .toList();
   }
 
   /** No check accepts a URL with a login, and no message may quote it. */
-  private static Optional<ClientEndpoint> find(String primitive, Configuration configuration) {
-    return configuration
-        .findResource(primitive)
-        .map(resource -> SettingSet.combine(resource.meta()).get(OPTION))
+  private static Optional<ClientEndpoint> of(ResourceConfig resource) {
+    return Optional.ofNullable(SettingSet.combine(resource.meta()).get(OPTION))
         .filter(address -> !address.isEmpty() && !address.contains("@"))
-        .map(address -> new ClientEndpoint(primitive, address));
+        .map(address -> new ClientEndpoint(resource.id(), address));
   }
 
   /** Returns the check that asks once. It is invalid if the address is. */

@@ -14,7 +14,7 @@ final class SecretArguments {
   /** Matches a command that only prints an error message. */
   private static final Pattern MESSAGE = Pattern.compile("(?s)[{(\\s]*(echo|printf) .*>&2.*");
 
-  private static final Pattern PROGRAM = Pattern.compile("^[\\w./-]+(?=\\s|$)");
+  private static final Pattern PROGRAM = Pattern.compile("^(! )?[\\w./-]+(?=\\s|$)");
 
   /** Matches long options, paths, schemes, local hosts, IPv4 addresses and ports. */
   private static final Pattern HARMLESS =

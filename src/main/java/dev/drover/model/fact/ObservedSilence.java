@@ -7,7 +7,7 @@ import dev.drover.model.contract.Stage;
  * A switched service has arrived, but no other node has had an answer at its {@code
  * x-drover-answers-at} yet.
  *
- * @param name the name of the primitive that has this option
+ * @param name the name of the resource that has this option
  * @param address the value of the option
  * @param answeredBefore whether another node had an answer just before the switchover
  * @param answersLocally whether the target itself gets an answer

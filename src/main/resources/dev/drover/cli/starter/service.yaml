@@ -44,7 +44,7 @@ resources:
           up: {http: ${check-url}, startup: 2min}
           %end
           %if configuration-check
-          # An idle node reports what would keep the program from starting there.
+          # An idle node reports what would keep the program from starting there. This may create its empty log files.
           configuration: {command: ${configuration-check}, role: Stopped}
           %end
           %if port-check

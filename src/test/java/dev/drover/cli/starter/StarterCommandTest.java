@@ -2,6 +2,8 @@ package dev.drover.cli.starter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.model.config.Secrets;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.config.KeyEndpoint;
@@ -191,6 +193,19 @@ class StarterCommandTest {
     init("service " + options + PAIR).expect(0);
 
     assertThat(folder.resolve("cluster.yaml")).content().contains(text);
+  }
+
+  @Test
+  void errorsOfTheConfigurationCheckAreNotMaskedAsSecrets() throws Exception {
+    init("service --unit nginx" + PAIR).expect(0);
+    String file = Files.readString(folder.resolve("cluster.yaml"));
+    CheckConfig check =
+        CheckConfig.allIn(ClusterFileReader.read(file, "cluster.yaml").configuration())
+            .findFirst()
+            .orElseThrow();
+    String error = "[emerg] unknown directive in /etc/nginx/nginx.conf";
+
+    assertThat(Secrets.ofCommand(check.settings().get("command")).maskText(error)).isEqualTo(error);
   }
 
   @Test

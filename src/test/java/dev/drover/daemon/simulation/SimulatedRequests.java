@@ -81,6 +81,9 @@ public final class SimulatedRequests {
   /** Whether they answer their clients with an error. */
   public boolean deniesPages;
 
+  /** Whether this machine is too busy to ask the services of others. */
+  public boolean neverEndsRequestsAsClient;
+
   /** How often checks have asked a service. */
   public int readCount;
 
@@ -125,6 +128,9 @@ public final class SimulatedRequests {
       return () -> {};
     }
     if (call.resource().contains("/" + ClientEndpoint.CHECK_NAME + "/")) {
+      if (neverEndsRequestsAsClient) {
+        return () -> {};
+      }
       return ResourceAgent.completeWithoutRunning(
           reaches(
                   ClusterFile.serviceOf(call.resource().replaceFirst("/.*", "")),

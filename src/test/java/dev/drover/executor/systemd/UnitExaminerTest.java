@@ -163,6 +163,7 @@ class UnitExaminerTest {
       '' | is empty
       echo started | is neither a program nor a script
       '#!/bin/sh<CR><LF>' | has Windows line endings
+      '#!/usr/bin/env sh<CR><LF>' | has Windows line endings
       '#!/no/python<LF>' | the interpreter `/no/python` does not exist
       '#!/usr/bin/env no-such-python<LF>' | the interpreter `no-such-python` of
       """)

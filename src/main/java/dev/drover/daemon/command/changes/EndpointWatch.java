@@ -56,6 +56,11 @@ final class EndpointWatch {
 
   private void remember(ClientEndpoint endpoint, Result result, Instant time) {
     Streak last = streaks.get(endpoint);
+    if (result == Result.UNKNOWN && last != null && last.result().isSilence()) {
+      // That no node could ask this time is no sign of recovery.
+      streaks.put(endpoint, new Streak(last.result(), last.first(), time));
+      return;
+    }
     Instant first = last != null && continues(last.result(), result) ? last.first() : time;
     streaks.put(endpoint, new Streak(result, first, time));
   }

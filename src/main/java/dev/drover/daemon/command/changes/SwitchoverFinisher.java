@@ -103,7 +103,7 @@ public final class SwitchoverFinisher {
       if (pending.add(id)) {
         Verdict last = lastVerdict(id);
         Duration age = Duration.between(last.since(), now());
-        List<EndpointAnswer> answers = askEndpoints(id, last.progress(), locations);
+        List<EndpointAnswer> answers = askEndpoints(id, locations);
         thread.compute(
             () -> supervisor.advance(id, last.progress(), age, answers),
             step -> follow(leader, id, locations, step),
@@ -117,21 +117,24 @@ public final class SwitchoverFinisher {
     }
   }
 
-  /** Has other nodes ask a service while it is watched, and returns what they have found. */
+  /** Has other nodes ask a service once it serves, and returns what they have found. */
   private List<EndpointAnswer> askEndpoints(
-      SwitchoverId id, SwitchoverProgress progress, List<ConfigurationOverride> locations) {
+      SwitchoverId id, List<ConfigurationOverride> locations) {
     SwitchoverRecord record = id.selectOverrides(locations).get(0).switchoverRecord();
     if (record == null || !record.arrived()) {
       return List.of();
     }
     Configuration configuration = stored.replicatedState().appliedConfiguration();
-    EndpointWatch watch =
-        endpointWatches.computeIfAbsent(
-            id, first -> new EndpointWatch(endpoints, context.monotonicClock()));
-    if (progress.phase() == Phase.WATCHING) {
-      watch.ask(record, configuration);
+    EndpointWatch watch = endpointWatches.get(id);
+    if (watch == null) {
+      return newEndpointWatch().answers(record, configuration);
     }
+    watch.ask(record, configuration);
     return watch.answers(record, configuration);
+  }
+
+  private EndpointWatch newEndpointWatch() {
+    return new EndpointWatch(endpoints, context.monotonicClock());
   }
 
   /** Answers how far a switchover has come. It has ended only once its overrides are gone. */
@@ -167,6 +170,11 @@ public final class SwitchoverFinisher {
     SwitchoverProgress progress = step.progress();
     List<ConfigurationOverride> changes = step.toChanges(id.selectOverrides(locations));
     remember(id, progress);
+    if (step.isServing()) {
+      endpointWatches.computeIfAbsent(id, first -> newEndpointWatch());
+    } else if (progress.phase() != Phase.AWAITING_DATA) {
+      endpointWatches.remove(id);
+    }
     if (changes.isEmpty()) {
       pending.remove(id);
       return;

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.changes;
 
+import dev.drover.protocol.Capability;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.StoredConfiguration;
@@ -75,7 +76,7 @@ public final class SwitchoverHandler {
           } else if (verdict instanceof Accepted accepted) {
             askEndpoints(
                 command,
-                accepted,
+                warnIfNoReturn(accepted),
                 request,
                 asked ->
                     whenChainAdvances(
@@ -109,6 +110,16 @@ public final class SwitchoverHandler {
           "the simulation took longer than %d s%nhint: try again, or use `drover resource move`"
               .formatted(ReadinessHandler.TIME_LIMIT.toSeconds()));
     }
+  }
+
+  private Accepted warnIfNoReturn(Accepted accepted) {
+    List<String> older =
+        stored.versions().nodesBefore(Capability.SWITCHOVER_RETURN, context.site().memberNames());
+    return older.isEmpty() || accepted.overrides().isEmpty()
+        ? accepted
+        : accepted.withWarning(
+            "the service does not return if it fails, because %s runs an older release, or has not reported its release yet"
+                .formatted(older.get(0)));
   }
 
   /** Notes which parts answer other nodes now. Only their silence afterwards is a failure. */

@@ -34,6 +34,7 @@ class SwitchoverEndpointTest {
           agent: ocf:test:web
           options: {resource-stickiness: 100, x-drover-answers-at: "http://192.0.2.10/"}
           operations: {monitor: 5s}
+          checks: {up: {http: "http://localhost/", interval: 2s, startup: 2min}}
         - {primitive: power, agent: "stonith:fence_simulated", parameters: {pcmk_host_list: "%s"}}
       """;
 
@@ -134,7 +135,7 @@ class SwitchoverEndpointTest {
     start(2);
     on(target).dropsClients = true;
 
-    assertThat(switchOver(30))
+    assertThat(switchOver(55))
         .contains("no longer from other nodes", "firewall", "web has returned to " + source);
 
     assertThat(cluster.isRunning("web", source)).isTrue();
@@ -148,7 +149,7 @@ class SwitchoverEndpointTest {
     on(target).deniesPages = true;
     on(target).dropsClients = true;
 
-    assertThat(switchOver(30)).contains("answers at 192.0.2.10:80", "has returned");
+    assertThat(switchOver(55)).contains("answers at 192.0.2.10:80", "has returned");
   }
 
   @Test
@@ -169,6 +170,33 @@ class SwitchoverEndpointTest {
     on(target).listensForClients = true;
 
     assertThat(await(SwitchoverProgress::hasEnded, 10)).endsWith("is complete");
+  }
+
+  @Test
+  void silenceCountsOnlyOnceTheChecksHavePassed() {
+    start(2);
+    on(target).listensForClients = false;
+    on(target).isRefusing = true;
+    begin();
+    cluster.runFor(Duration.ofSeconds(80));
+
+    on(target).isRefusing = false;
+    cluster.runFor(Duration.ofSeconds(10));
+    on(target).listensForClients = true;
+
+    assertThat(await(SwitchoverProgress::hasEnded, 10)).endsWith("is complete");
+  }
+
+  @Test
+  void silenceIsNotForgottenWhenNoNodeCanAsk() {
+    start(2);
+    on(target).dropsClients = true;
+    begin();
+    cluster.runFor(Duration.ofSeconds(20));
+
+    on(source).neverEndsRequestsAsClient = true;
+
+    assertThat(await(SwitchoverProgress::hasEnded, 60)).contains("has returned");
   }
 
   @Test
