@@ -36,7 +36,11 @@ enum KnownProgram {
     Optional<KnownProgram> program = find(unit);
     values
         .put("configuration-check", program.map(each -> each.configurationCheck).orElse(null))
-        .put("port-check", usualPortOf(unit).map(usual -> checkThatIsFree(unit, checkedPort.orElse(usual))).orElse(null))
+        .put(
+            "port-check",
+            usualPortOf(unit)
+                .map(usual -> checkThatIsFree(unit, checkedPort.orElse(usual)))
+                .orElse(null))
         .put("has-checks", values.has("check-url") || program.isPresent() ? "yes" : null);
   }
 

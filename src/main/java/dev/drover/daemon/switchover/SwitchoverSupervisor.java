@@ -131,7 +131,8 @@ public final class SwitchoverSupervisor {
                     .filter(answer -> running.record().hasAnswered(answer.endpoint()))
                     .map(answer -> " and until it answers at " + answer.endpoint().address())
                     .orElse(""));
-    return new SwitchoverStep(new SwitchoverProgress(Stage.MOVING, text, Phase.WATCHING), List.of(), unchecked.isEmpty());
+    return new SwitchoverStep(
+        new SwitchoverProgress(Stage.MOVING, text, Phase.WATCHING), List.of(), unchecked.isEmpty());
   }
 
   /** The rules decide how long a service that answered before the move may stay silent. */

@@ -245,7 +245,8 @@ final class UnitTrial {
   private static ExaminationResult judgeWrapper(Path program) {
     return WRAPPER.matcher(program.toString()).matches()
             || ProgramFormat.of(program) instanceof ProgramFormat.Script
-        ? ExaminationResult.assumed("the programs that `%s` starts are not tried".formatted(program))
+        ? ExaminationResult.assumed(
+            "the programs that `%s` starts are not tried".formatted(program))
         : ExaminationResult.PASSED;
   }
 

@@ -1,8 +1,8 @@
 package dev.drover.verification.settings;
 
-import dev.drover.format.configuration.CheckMistake;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionType;
+import dev.drover.format.configuration.CheckMistake;
 import dev.drover.model.AgentId;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.ClientEndpoint;

@@ -2,11 +2,11 @@ package dev.drover.cli.starter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.model.config.Secrets;
-import dev.drover.model.config.CheckConfig;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ClusterFiles;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.KeyEndpoint;
+import dev.drover.model.config.Secrets;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.config.ValidatorKey;
 import java.io.ByteArrayInputStream;

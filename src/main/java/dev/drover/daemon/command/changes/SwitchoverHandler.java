@@ -1,6 +1,5 @@
 package dev.drover.daemon.command.changes;
 
-import dev.drover.protocol.Capability;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.StoredConfiguration;
@@ -20,6 +19,7 @@ import dev.drover.daemon.switchover.SwitchoverPlanner.Verdict;
 import dev.drover.model.config.ClientEndpoint;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.protocol.OperatorRequest.ShowSwitchover;
