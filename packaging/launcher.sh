@@ -178,6 +178,14 @@ names_large_cluster() {
   return 1
 }
 
+asks_for_several_faults() {
+  case " $* " in
+    *' --faults'[' =']'1 '*) return 1 ;;
+    *' --faults'[' =']*) return 0 ;;
+  esac
+  return 1
+}
+
 # long runs use the optimizing compiler and the parallel collector; daemons use little memory
 choose_options() {
   options=$quick
@@ -197,9 +205,13 @@ choose_options() {
     explore)
       # many threads that each allocate much; the optimizing compiler would cost more than it saves in a minute
       options='-XX:TieredStopAtLevel=1 -XX:+UseParallelGC'
+      # with its default inlining, the optimizing compiler takes about as long as the search itself
+      optimized='-XX:+UseParallelGC -XX:FreqInlineSize=70 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=600'
       if names_large_cluster "$@"; then
-        # with its default inlining, the optimizing compiler takes about as long as the search itself
-        options='-XX:+UseParallelGC -XX:FreqInlineSize=70 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=600'
+        options=$optimized
+      elif asks_for_several_faults "$@"; then
+        # in a long search, the young generation would otherwise grow to a twelfth of the machine's memory
+        options="$optimized -Xms448m -Xmn288m"
       fi ;;
     demo)
       # the demo starts its nodes with its own options

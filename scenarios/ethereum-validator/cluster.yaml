@@ -67,9 +67,9 @@ resources:
         interval: 4s
         # Three minutes, so that a restart of the beacon node does not restart the validator.
         failures: 45
-        advances-within: 2min
+        advances-within: 1min
         max-behind: 3min
-        startup: 5min
+        startup: 1min
       # This asks the validator client itself, because the beacon node keeps advancing while that client hangs.
       answers: {http: http://127.0.0.1:5064/metrics, startup: 3min}
 

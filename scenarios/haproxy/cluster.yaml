@@ -30,7 +30,8 @@ resources:
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 192.0.2.10, cidr_netmask: 24}
     operations: {monitor: 10s}
-    options: {x-drover-safe-to-run-twice: true}
+    # Without fencing, a stop that has failed is repeated only when that failure expires.
+    options: {x-drover-safe-to-run-twice: true, failure-timeout: 5min}
 
 constraints:
   - {colocate: address, with: proxies, score: INFINITY}

@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import dev.drover.model.status.ClusterState;
 import dev.drover.controller.gate.BlockReports;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.gate.SignerRecords;
@@ -48,6 +49,11 @@ final class HandoverEnforcer {
   /** The waits that the events have announced. */
   private Set<EventLine> announced = Set.of();
 
+  /** What the latest update began with. If that is still the state, the update changed nothing. */
+  private @Nullable ClusterState updatedState;
+
+  private Instant updateTime = Instant.MIN;
+
   HandoverEnforcer(WorkingState current, Runnable requestPlan) {
     this.current = current;
     this.requestPlan = requestPlan;
@@ -80,7 +86,13 @@ final class HandoverEnforcer {
   }
 
   /** Records what has changed in the state. */
+  @SuppressWarnings("ReferenceEquality") // most calls find the very same state again
   void update(Instant now) {
+    if (current.state() == updatedState && now.equals(updateTime)) {
+      return;
+    }
+    updatedState = current.state();
+    updateTime = now;
     change((signer, record) -> SignerRecords.update(record, signer, current.state(), now), now);
   }
 

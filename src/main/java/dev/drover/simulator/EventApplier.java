@@ -1,5 +1,6 @@
 package dev.drover.simulator;
 
+import dev.drover.simulator.cluster.NetworkFaults;
 import dev.drover.controller.EventLine;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.RequestedFencing;
@@ -54,6 +55,7 @@ final class EventApplier {
   private final PendingInterruptions interruptions;
   private final SimulatedHandovers handovers;
   private final SimulatedSwitchovers switchovers;
+  private final NetworkFaults network;
   private final List<AppliedEvent> appliedEvents = new ArrayList<>();
   private Configuration configuration;
 
@@ -66,6 +68,7 @@ final class EventApplier {
     this.interruptions = new PendingInterruptions(world);
     this.handovers = world.handovers();
     this.switchovers = new SimulatedSwitchovers(world);
+    this.network = new NetworkFaults(world);
     this.configuration = configuration;
   }
 
@@ -179,19 +182,18 @@ final class EventApplier {
     } else if (event instanceof ChainEvent change) {
       world.changeChains(change);
     } else if (event instanceof ScenarioEvent.LeaderChanges) {
-      membership.partitions().forEach(Partition::changeLeader);
+      network.changeLeaders();
     } else if (event instanceof ScenarioEvent.ClusterRechecks) {
       decideAgain();
     } else if (event instanceof ScenarioEvent.QuorumChanged quorum) {
       world.quorum().overrideQuorum(quorum.quorate());
       membership.updateStatus(status -> status.setQuorum(quorum.quorate()));
     } else if (event instanceof ScenarioEvent.NetworkSplits split) {
-      machines.splitNetwork(split.partitions());
-      machines.setWithoutReach(split.withoutReach());
-      membership.update();
+      network.split(split);
+    } else if (event instanceof ScenarioEvent.LinkBreaks link) {
+      network.breakLink(link);
     } else if (event instanceof ScenarioEvent.NetworkHeals) {
-      machines.healNetwork();
-      membership.update();
+      network.heal();
     } else if (event instanceof ScenarioEvent.TicketChanged ticket) {
       long granted = ticket.granted() ? machines.clock().getEpochSecond() : -1;
       membership.updateStatus(

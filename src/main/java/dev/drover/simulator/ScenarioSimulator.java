@@ -1,5 +1,6 @@
 package dev.drover.simulator;
 
+import dev.drover.simulator.cluster.NetworkFaults;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.RecordedResourceNames;
 import dev.drover.model.NodeKind;
@@ -171,6 +172,7 @@ public final class ScenarioSimulator {
     return Stream.of(
             world.faults().describe(),
             world.checks().describeResults(),
+            new NetworkFaults(world).describe(),
             world.chainEvents().stream().map(ChainEvent::description).toList())
         .flatMap(List::stream)
         .toList();

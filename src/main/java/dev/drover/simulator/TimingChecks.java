@@ -1,5 +1,6 @@
 package dev.drover.simulator;
 
+import dev.drover.simulator.cluster.FencingAttempt;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Expectation.ActionDoneInTime;
@@ -75,9 +76,19 @@ final class TimingChecks {
             : Stream.concat(earlierLog.find(after).stream(), actionLog.find(after).stream())
                 .filter(PerformedAction::succeeded)
                 .map(PerformedAction::endTime)
-                .filter(end -> !end.isAfter(action.startTime()))
+                .filter(end -> !end.isAfter(timeOf(action)))
                 .max(Comparator.naturalOrder());
-    return origin.map(time -> Duration.between(time, action.startTime()));
+    return origin.map(time -> Duration.between(time, timeOf(action)));
+  }
+
+  /** Returns when an action began. A fencing counts from the switching of power, after its delay. */
+  private Instant timeOf(PerformedAction action) {
+    return step.trace().fencings().stream()
+        .filter(fencing -> fencing.started().action().equals(action.action()))
+        .filter(fencing -> fencing.started().startTime().equals(action.startTime()))
+        .map(FencingAttempt::switchTime)
+        .findFirst()
+        .orElse(action.startTime());
   }
 
   private String describeDelay(PerformedAction action, @Nullable ActionPattern after) {

@@ -140,6 +140,16 @@ class LauncherTest {
   }
 
   @Test
+  void severalFaultsAreExploredWithTheOptimizingCompilerAndASmallYoungGeneration() throws Exception {
+    start("explore", "--faults", "1", "a.yaml");
+    assertThat(lastCall()).contains("TieredStopAtLevel");
+    start("explore", "--faults", "2", "a.yaml");
+    assertThat(lastCall()).doesNotContain("TieredStopAtLevel").contains("-Xmn");
+    start("explore", "a.yaml", "--faults=10");
+    assertThat(lastCall()).doesNotContain("TieredStopAtLevel");
+  }
+
+  @Test
   void daemonsHaveASmallHeapAndExitWhenMemoryRunsOut() throws Exception {
     for (String node : List.of("daemon", "witness", "agent")) {
       start(node, "--site", "a.yaml");

@@ -1,7 +1,17 @@
 package dev.drover.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.policy.Sweeps;
+import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.nio.file.Files;
+import java.io.IOException;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
@@ -107,5 +117,73 @@ class IdlePeriodSchedulerTest {
     assertThat(planAfter(step, 0).executedActions()).isEmpty();
     assertThat(planAfter(step, 90).executedActions()).isNotEmpty();
     assertThat(planAfter(step, 150).executedActions()).isEmpty();
+  }
+
+  /** The sample has waits that end, become overdue, and depend on which follower is ahead. */
+  static Stream<Path> scenariosOfSigners() throws IOException {
+    if (!Sweeps.IS_EXHAUSTIVE) {
+      return Stream.of(
+              "handover/promoted-signer.yaml",
+              "handover/power-loss-with-a-lagging-backup.yaml",
+              "ethereum-validator/standby-ends-without-new-blocks.yaml")
+          .map(name -> Path.of("scenarios", name));
+    }
+    List<Path> all = new ArrayList<>();
+    for (String folder : List.of("handover", "validator-pair", "ethereum-validator")) {
+      try (Stream<Path> files = Files.list(Path.of("scenarios", folder))) {
+        files
+            .filter(file -> file.toString().endsWith(".yaml") && !file.endsWith("cluster.yaml"))
+            .forEach(all::add);
+      }
+    }
+    return all.stream().sorted();
+  }
+
+  @ParameterizedTest
+  @MethodSource("scenariosOfSigners")
+  void decidesAboutEachBlockAsTheRulesDo(Path file) throws IOException, InputException {
+    Scenario scenario = ScenarioReader.read(Files.readString(file), file.toString(), file.getParent());
+
+    assertThat(ScenarioSimulator.run(this::decideAndCompare, scenario)).allMatch(StepReport::holds);
+  }
+
+  private ExecutableDecision decideAndCompare(ClusterState state, Instant now) {
+    ExecutableDecision actual = periods.decideWithAgentCalls(state, now);
+    ExecutableDecision expected = SCHEDULER.decideWithAgentCalls(state, now);
+    Decision comparable =
+        expected
+            .decision()
+            .withExplanation(actual.decision().explanation())
+            .withChecks(actual.decision().checks());
+    assertEquals(comparable, actual.decision());
+    assertEquals(expected.agentCalls(), actual.agentCalls());
+    assertEquals(expected.notifyCalls(), actual.notifyCalls());
+    return actual;
+  }
+
+  @Test
+  void newBlocksNeedNoDecision() throws IOException, InputException {
+    StepReport step = settle(Files.readString(Path.of("scenarios/validator-pair/cluster.yaml")));
+    TransitionGraph first = periods.decideWithAgentCalls(step.views().get(0).state(), step.endTime()).decision().transition();
+    Instant later = step.endTime().plusSeconds(2);
+
+    assertThat(decideAndCompare(withBlock(step, "pcmk1", later), later).decision().transition()).isSameAs(first);
+  }
+
+  @Test
+  void followsALocationThatReadsTheBlockTime() throws InputException {
+    StepReport step =
+        settle(
+            CLUSTER
+                + "constraints: [{locate: web, score: -INFINITY, where: {attribute: block-time, is: 5000}}]");
+
+    assertThat(planAt(withBlock(step, "a", Instant.ofEpochSecond(4)), step.endTime()).executedActions()).isEmpty();
+    assertThat(planAt(withBlock(step, "a", Instant.ofEpochSecond(5)), step.endTime()).executedActions()).isNotEmpty();
+  }
+
+  private static ClusterState withBlock(StepReport step, String node, Instant block) {
+    StatusDraft draft = new StatusDraft(step.views().get(0).state());
+    draft.node(node).attributes().put("block-time", Long.toString(block.toEpochMilli()));
+    return draft.toState();
   }
 }

@@ -17,8 +17,8 @@ public enum Highlighter {
       "^ *passed:|(?<=scenario |scenarios |expectations )passed\\b",
       Colors.GREEN),
   EXPLORATION(
-      "^VIOLATION:|\\bUNSAFE\\b",
-      "^Not covered:|^INCOMPLETE:|^WARNING:|\\b(?:stays down|blocked|impaired|keeps failing)(?= \\[)",
+      "^VIOLATION:|^STAYS DOWN:|^TOO LONG:|^FAILED:|\\bUNSAFE\\b",
+      "^Not covered:|^INCOMPLETE:|^WARNING:|^A service stays down|\\b(?:stays down|blocked|impaired|keeps failing)(?= \\[)",
       "^No violation",
       Colors.GREEN),
   STATUS(

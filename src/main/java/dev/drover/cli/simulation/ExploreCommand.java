@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
     name = "explore",
     description = {
       "Try every sequence of faults, and report what each does to each service.",
-      "The faults are simulated, also during transitions: lost and returning nodes, network splits, failing and hanging operations, and failing fencing. Each violation of a safety check or an invariant is written as a scenario, and gives the exit code 1. A search that reaches a limit without a violation reports INCOMPLETE, and gives the exit code 0 unless you add --strict.",
+      "The faults are simulated, also during transitions: lost and returning nodes, network splits, failing and hanging operations, and failing fencing. Each violation of a safety check or an invariant is written as a scenario, and gives the exit code 1. A search that reaches a limit without a violation reports INCOMPLETE, and gives the exit code 0 unless you add --strict. The report ends with the services that stay down and the longest outage, which fail only with --max-downtime.",
       "Without a file, the command reads the state and the rules of the running cluster, and changes nothing."
     },
     sortOptions = false,
@@ -108,6 +108,13 @@ public final class ExploreCommand implements Callable<Integer>, Watchable {
   @Option(names = "--strict", description = "Exit with 1 also if the search is incomplete.")
   private boolean isStrict;
 
+  @Option(
+      names = "--max-downtime",
+      paramLabel = "TIME",
+      description =
+          "Exit with 1 if a fault in the table keeps a service down for longer, or for good. Outages that no setting could avoid, as on a halted chain, are listed but do not count.")
+  private @Nullable String maxDowntime;
+
   @Mixin private SiteOption site = new SiteOption();
 
   @Option(names = "--fencing-requests", description = "Also try `stonith fence` on each node.")
@@ -137,6 +144,7 @@ public final class ExploreCommand implements Callable<Integer>, Watchable {
   @Override
   public Integer call() throws IOException, InputException {
     Explorer.Limits limits = readLimits();
+    Duration downtimeLimit = readMaxDowntime();
     PrintWriter err = spec.commandLine().getErr();
     ExploredCluster cluster =
         file == null
@@ -156,12 +164,26 @@ public final class ExploreCommand implements Callable<Integer>, Watchable {
                   invariantsFile, cluster.start().scenario().cluster().configuration()));
     }
     Exploration exploration;
-    try (ExplorationProgress progress = new ExplorationProgress(err)) {
-      exploration = Explorer.explore(cluster.planner(), cluster.start(), limits, progress);
+    long startNanos = System.nanoTime();
+    try (ExplorationProgress progress =
+        new ExplorationProgress(err, limits, () -> Duration.ofNanos(System.nanoTime() - startNanos))) {
+      exploration = Explorer.explore(cluster.planner(), cluster.start(), limits, progress).withMaxDowntime(downtimeLimit);
     }
     print(new FindingFiles(outputFolder, cluster, rulesFolder, err).save(exploration));
     boolean isEnough = !isStrict || exploration.coverage().isComplete();
-    return ExitCode.ofCheck(exploration.findings().isEmpty() && isEnough);
+    return ExitCode.ofCheck(exploration.findings().isEmpty() && isEnough && !exploration.outages().exceedsLimit());
+  }
+
+  private @Nullable Duration readMaxDowntime() {
+    if (maxDowntime == null) {
+      return null;
+    }
+    return DurationParser.parseTyped(maxDowntime)
+        .orElseThrow(
+            () ->
+                new UsageException(
+                    "found `%s`, expected --max-downtime to be a duration such as `10min`"
+                        .formatted(maxDowntime)));
   }
 
   private Explorer.Limits readLimits() {

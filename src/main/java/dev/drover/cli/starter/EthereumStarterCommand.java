@@ -74,6 +74,7 @@ final class EthereumStarterCommand extends StarterCommand {
                 OptionValues.localUrl("--beacon-port", beaconPort, "/eth/v1/beacon/headers/head"))
             .put("check-url", OptionValues.localUrl("--metrics-port", metricsPort, "/metrics"))
             .put("genesis-time", String.valueOf(genesisTime));
+    // The handover adds seven minutes to each move.
     return new Starter(
         "ethereum",
         "validator",
@@ -86,6 +87,6 @@ final class EthereumStarterCommand extends StarterCommand {
             "Add the watermark to the unit, because only that prevents surround votes: see "
                 + manual("ethereum.md"),
             "Stop every other client that has the keys.",
-            ServiceUnit.describeDisabling(units)));
+            ServiceUnit.describeDisabling(units)), "17min");
   }
 }

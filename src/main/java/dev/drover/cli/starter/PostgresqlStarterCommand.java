@@ -53,6 +53,7 @@ final class PostgresqlStarterCommand extends StarterCommand {
     List<String> preparations = new ArrayList<>(addressOptions.addTo(values, address));
     preparations.add(
         "Set up replication, and choose what a failure may cost: see " + manual("postgresql.md"));
-    return new Starter("postgresql", "postgresql", "db-clone", values, preparations);
+    // A demotion includes a crash recovery, for which it has 24 h.
+    return new Starter("postgresql", "postgresql", "db-clone", values, preparations, "25h");
   }
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -12,20 +13,33 @@ import java.util.stream.Stream;
  * Summarizes settings whose effect changes as time passes.
  *
  * @param hasDateConditions whether a setting or a location depends on the date or the time of day
+ * @param readsBlockTime whether a setting or a constraint depends on the attribute {@code block-time}
  * @param failureTimeouts the failure timeouts of all resources
  */
-public record TimeSettings(boolean hasDateConditions, Set<Duration> failureTimeouts) {
+public record TimeSettings(boolean hasDateConditions, boolean readsBlockTime, Set<Duration> failureTimeouts) {
 
   public static TimeSettings of(Configuration configuration) {
     List<SettingSet> sets = settingSetsOf(configuration);
-    Stream<ConditionExpression> conditions =
+    List<LocationConstraint.LocationRule> rules =
+        configuration.locations().stream().flatMap(location -> location.rules().stream()).toList();
+    List<ConditionExpression> tests =
         Stream.concat(
-            sets.stream().flatMap(set -> Stream.ofNullable(set.condition())),
-            configuration.locations().stream()
-                .flatMap(location -> location.rules().stream())
-                .map(LocationConstraint.LocationRule::condition));
+                sets.stream().flatMap(set -> Stream.ofNullable(set.condition())),
+                rules.stream().map(LocationConstraint.LocationRule::condition))
+            .flatMap(TimeSettings::testsIn)
+            .toList();
+    Stream<String> attributes =
+        Stream.of(
+                tests.stream()
+                    .filter(ConditionExpression.AttributeTest.class::isInstance)
+                    .map(test -> ((ConditionExpression.AttributeTest) test).attribute()),
+                rules.stream().flatMap(rule -> Stream.ofNullable(rule.scoreAttribute())),
+                configuration.colocations().stream()
+                    .flatMap(colocation -> Stream.ofNullable(colocation.nodeAttribute())))
+            .flatMap(Function.identity());
     return new TimeSettings(
-        conditions.anyMatch(TimeSettings::testsDate),
+        tests.stream().anyMatch(ConditionExpression.DateTest.class::isInstance),
+        attributes.anyMatch(CheckConfig.BLOCK_TIME::equals),
         sets.stream()
             .flatMap(set -> Stream.ofNullable(set.values().get("failure-timeout")))
             .flatMap(text -> DurationParser.parse(text).stream())
@@ -52,13 +66,13 @@ public record TimeSettings(boolean hasDateConditions, Set<Duration> failureTimeo
     return sets;
   }
 
-  private static boolean testsDate(ConditionExpression condition) {
+  private static Stream<ConditionExpression> testsIn(ConditionExpression condition) {
     if (condition instanceof ConditionExpression.All all) {
-      return all.parts().stream().anyMatch(TimeSettings::testsDate);
+      return all.parts().stream().flatMap(TimeSettings::testsIn);
     }
     if (condition instanceof ConditionExpression.Any any) {
-      return any.parts().stream().anyMatch(TimeSettings::testsDate);
+      return any.parts().stream().flatMap(TimeSettings::testsIn);
     }
-    return condition instanceof ConditionExpression.DateTest;
+    return Stream.of(condition);
   }
 }

@@ -56,6 +56,11 @@ public record Decision(
         other);
   }
 
+  /** Returns a copy with another policy for carrying it out. */
+  public Decision withExecutionPolicy(ExecutionPolicy other) {
+    return new Decision(assessment, placements, transition, other, scores, derivations, explanation, checks);
+  }
+
   /**
    * States a primitive's next node and role, or why it is placed nowhere.
    *

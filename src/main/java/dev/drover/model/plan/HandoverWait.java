@@ -1,5 +1,6 @@
 package dev.drover.model.plan;
 
+import java.util.Map;
 import dev.drover.model.Role;
 import dev.drover.model.fact.HandoverState;
 import java.time.Duration;
@@ -30,6 +31,13 @@ public record HandoverWait(
 
   /** How long after the margin a wait is overdue. */
   public static final Duration LIMIT = Duration.ofSeconds(HandoverState.OVERDUE_SECONDS);
+
+  /** Returns this wait with its node's block among the times, in milliseconds since 1970. */
+  public HandoverWait withBlockOf(Map<String, Long> blockTimes) {
+    Long time = blockTimes.get(node);
+    Instant newest = time == null ? null : Instant.ofEpochMilli(time);
+    return new HandoverWait(resource, node, role, margin, endedAt, newest, lastSigner, rebootedSigner);
+  }
 
   /** Returns the time after which the block must have been made; null if it is not known yet. */
   public @Nullable Instant awaitedTime() {

@@ -27,6 +27,10 @@ public record TimedWaits(
   public static final TimedWaits NONE =
       new TimedWaits(List.of(), null, false, false, Set.of(), List.of());
 
+  public TimedWaits withHandovers(List<HandoverWait> others) {
+    return new TimedWaits(waits, nextDecision, readsFencings, readsLocations, conditions, others);
+  }
+
   /**
    * A time before which a resource may not start.
    *

@@ -61,6 +61,8 @@ final class CompetingRulesCheck {
 
   private static final Pattern EQUAL_TO_CONSTANT = Pattern.compile("(\\w+)==(\"[^\"]*\"|[\\w.]+)");
 
+  private static final String ACCEPTANCE = "// competes on purpose";
+
   private CompetingRulesCheck() {}
 
   private static Map.Entry<String, SingleValue> single(String fact, String choice, String... keys) {
@@ -93,6 +95,7 @@ final class CompetingRulesCheck {
       if (value != null
           && other.conclusions().stream()
               .anyMatch(each -> mayHaveSameSubject(conclusion, each, value.subject()))
+          && !isAccepted(own, conclusion)
           && !yieldsToOther(own, conclusion.fact())
           && !yieldsToOther(other, conclusion.fact())
           && !excludeEachOther(own, other)) {
@@ -101,9 +104,14 @@ final class CompetingRulesCheck {
                 conclusion,
                 "only one rule that sets this value; `%s` also does, and %s"
                     .formatted(other.name(), value.choice()),
-                "add a condition that excludes the other rule"));
+                "add a condition that excludes the other rule, or end this line with `%s`".formatted(ACCEPTANCE)));
       }
     }
+  }
+
+  private static boolean isAccepted(RuleOutline rule, FactConclusion conclusion) {
+    String rest = rule.file().text().substring(conclusion.offset());
+    return rest.lines().findFirst().orElse("").contains(ACCEPTANCE);
   }
 
   /** Returns whether a rule only sets a value that no other rule sets. */

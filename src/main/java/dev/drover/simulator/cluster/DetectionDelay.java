@@ -28,6 +28,7 @@ public final class DetectionDelay {
   public static boolean appliesTo(ScenarioEvent event) {
     return event instanceof NodeEvent.LosesPower
         || event instanceof NodeEvent.DaemonFails
+        || event instanceof ScenarioEvent.LinkBreaks
         || event instanceof ScenarioEvent.NetworkSplits;
   }
 }

@@ -6,10 +6,11 @@ import java.util.Objects;
 /**
  * A fencing that has started.
  *
+ * @param switchTime when the power is switched, after all delays; if it fails, when that is tried
  * @param endTime when it ends, unless something interrupts it
  * @param canSucceed whether it then succeeds
  */
-public record FencingAttempt(StartedAction started, Instant endTime, boolean canSucceed) {
+public record FencingAttempt(StartedAction started, Instant switchTime, Instant endTime, boolean canSucceed) {
   public String target() {
     return Objects.requireNonNull(started.action().node());
   }

@@ -47,7 +47,13 @@ final class FencingSimulator {
     }
   }
 
-  private record Outcome(Duration duration, Ending ending) {}
+  /**
+   * How a fencing will go.
+   *
+   * @param waited the delay that passes before the first device is asked
+   * @param switchedAfter the time until the power is switched, or until that is first tried
+   */
+  private record Outcome(Duration duration, Ending ending, Duration waited, Duration switchedAfter) {}
 
   /**
    * A fencing that has not ended.
@@ -76,17 +82,13 @@ final class FencingSimulator {
   }
 
   void start(StartedAction planned, FencingAssignment assignment) {
-    FencingAssignment inTurn = world.pair().inTurn(partition, assignment);
-    StartedAction started =
-        inTurn.delayMs() == assignment.delayMs()
-            ? planned
-            : planned.withFencingDelay(Duration.ofMillis(inTurn.delayMs()));
-    Outcome outcome = findOutcome(started, inTurn);
+    Outcome outcome = findOutcome(planned, world.pair().inTurn(partition, assignment));
+    StartedAction started = planned.withFencingDelay(outcome.waited);
     Instant switchTime = machines.clock().plus(outcome.duration).minus(SWITCH_DURATION);
     SimulatedTimer.Task end =
         world.timer().schedule(outcome.duration, () -> complete(assignment, outcome.ending));
     running.put(assignment, new RunningFencing(started, switchTime, end));
-    world.log().add(new FencingAttempt(started, end.time(), outcome.ending.succeeds()));
+    world.log().add(new FencingAttempt(started, machines.clock().plus(outcome.switchedAfter), end.time(), outcome.ending.succeeds()));
     world.log().actionStarted(started, outcome.duration);
   }
 
@@ -100,27 +102,26 @@ final class FencingSimulator {
         machines.hasReach(member)
             ? world.faults()::healthOf
             : device -> SimulatedDevices.Health.FAILS;
-    FencingResult result =
-        new SimulatedDevices(request, health, machines.machine(target).hasPower())
-            .fence(partition.state(), machines.clock())
-            .orElse(null);
+    var devices = new SimulatedDevices(request, health, machines.machine(target).hasPower());
+    FencingResult result = devices.fence(partition.state(), machines.clock()).orElse(null);
     WatchdogFencingTimeout watchdog =
         WatchdogFencingTimeout.of(target, world.watchdogResetMs(target), policy.watchdogTimeout())
             .withVotes(world.quorum().votes());
     boolean resets = request.action().isFencing() && watchdog.rejectionReason().isEmpty();
     if (result != null) {
       Duration time = Collections.max(List.of(result.duration(), SWITCH_DURATION));
+      Duration untilReset = time.plus(watchdog.duration());
       return resets && !result.hasSucceeded() && policy.watchdogFallbacks().contains(target)
-          ? new Outcome(time.plus(watchdog.duration()), Ending.BY_WATCHDOG_LEVEL)
-          : new Outcome(time, endingOf(result));
+          ? new Outcome(untilReset, Ending.BY_WATCHDOG_LEVEL, devices.waited(), untilReset)
+          : new Outcome(time, endingOf(result), devices.waited(), devices.switchedAfter());
     }
     if (resets) {
       boolean isLevel = policy.watchdogFallbacks().contains(target);
       return new Outcome(
-          watchdog.duration(), isLevel ? Ending.BY_WATCHDOG_LEVEL : Ending.SUCCEEDED);
+          watchdog.duration(), isLevel ? Ending.BY_WATCHDOG_LEVEL : Ending.SUCCEEDED, Duration.ZERO, watchdog.duration());
     }
     return new Outcome(
-        SWITCH_DURATION, request.action().isFencing() ? Ending.FAILED : Ending.SUCCEEDED);
+        SWITCH_DURATION, request.action().isFencing() ? Ending.FAILED : Ending.SUCCEEDED, Duration.ZERO, Duration.ZERO);
   }
 
   private Ending endingOf(FencingResult result) {

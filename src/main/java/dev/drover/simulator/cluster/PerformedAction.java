@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.model.task.Task;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutedAction;
 import dev.drover.model.status.OcfExitCode;
@@ -36,6 +37,16 @@ public record PerformedAction(
         && nodes.contains(action().node())
         && service != null
         && ServiceNames.isInstanceOf(service, primitive);
+  }
+
+  /** Returns whether a recurring monitor of a primitive has begun on a node. */
+  public boolean startsMonitor(String primitive, String node) {
+    return action().intervalMs() > 0
+        && action().task() == Task.MONITOR
+        && node.equals(action().node())
+        && service != null
+        && ServiceNames.isInstanceOf(service, primitive)
+        && succeeded();
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import java.util.Comparator;
 import dev.drover.model.Role;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -61,6 +62,10 @@ public final class SimulatedMachines {
       return "simulated-" + daemonStarts;
     }
 
+    boolean runsServices() {
+      return !services.isEmpty();
+    }
+
     /** Returns the role of a service on this machine; stopped if it does not run here. */
     public Role role(String service) {
       return services.getOrDefault(service, Role.STOPPED);
@@ -82,6 +87,7 @@ public final class SimulatedMachines {
 
   private final Map<String, Machine> machines = new LinkedHashMap<>();
   private final Map<String, Integer> networkPartitions = new LinkedHashMap<>();
+  private final BrokenLinks brokenLinks = new BrokenLinks();
   private final List<StateChange> stateChanges = new ArrayList<>();
   private final boolean hasWorkerNodes;
   private List<String> withoutReach = List.of();
@@ -122,13 +128,10 @@ public final class SimulatedMachines {
 
   /** Returns the votes of members that reach each other, and of the witnesses that they reach. */
   int votesOf(List<String> members) {
-    int side = networkPartitions.getOrDefault(members.get(0), 0);
-    long witnesses =
-        machines.values().stream()
-            .filter(machine -> machine.isWitness && machine.isAnswering())
-            .filter(machine -> networkPartitions.getOrDefault(machine.name, 0) == side)
-            .count();
-    return members.size() + (int) witnesses;
+    return votingGroups().stream()
+        .filter(group -> group.contains(members.get(0)))
+        .mapToInt(List::size)
+        .sum();
   }
 
   /** Returns a machine by its name. Unknown names create a machine with power that is no member. */
@@ -156,14 +159,40 @@ public final class SimulatedMachines {
    * configuration.
    */
   List<List<String>> reachableGroups() {
-    Map<Integer, List<String>> groups = new LinkedHashMap<>();
+    List<String> members = namesOf(Machine::isMember);
+    return votingGroups().stream()
+        .map(group -> group.stream().filter(members::contains).toList())
+        .sorted(Comparator.comparing(group -> members.indexOf(group.get(0))))
+        .toList();
+  }
+
+  /** Returns the members that work together, each group with the witnesses that vote for it. */
+  private List<List<String>> votingGroups() {
+    Map<Integer, List<Machine>> sides = new LinkedHashMap<>();
     for (Machine machine : machines.values()) {
-      if (machine.isMember && machine.isAnswering()) {
-        int group = networkPartitions.getOrDefault(machine.name, 0);
-        groups.computeIfAbsent(group, g -> new ArrayList<>()).add(machine.name);
+      if ((machine.isMember || machine.isWitness) && machine.isAnswering()) {
+        int side = networkPartitions.getOrDefault(machine.name, 0);
+        sides.computeIfAbsent(side, first -> new ArrayList<>()).add(machine);
       }
     }
-    return List.copyOf(groups.values());
+    List<List<String>> groups = new ArrayList<>();
+    for (List<Machine> side : sides.values()) {
+      groups.addAll(
+          brokenLinks.divide(
+              side.stream().filter(Machine::isMember).map(Machine::name).toList(),
+              side.stream().filter(each -> each.isWitness).map(Machine::name).toList(),
+              voters().size()));
+    }
+    return groups;
+  }
+
+  /** Returns the names of all members and witnesses. */
+  public List<String> voters() {
+    return namesOf(machine -> machine.isMember || machine.isWitness);
+  }
+
+  BrokenLinks brokenLinks() {
+    return brokenLinks;
   }
 
   /** Splits the network. Machines that are in none of the partitions reach no other machine. */
@@ -195,6 +224,7 @@ public final class SimulatedMachines {
   public void healNetwork() {
     withoutReach = List.of();
     networkPartitions.clear();
+    brokenLinks.repairAll();
   }
 
   /** Powers a machine off, which ends all its services. */
@@ -285,8 +315,8 @@ public final class SimulatedMachines {
   /** Returns the present state of all members, witnesses and worker nodes. */
   public MachineSnapshot snapshot() {
     Map<Integer, List<String>> sides = new LinkedHashMap<>();
-    if (!networkPartitions.isEmpty()) {
-      for (String name : namesOf(machine -> machine.isMember || machine.isWitness)) {
+    if (!networkPartitions.isEmpty() || !brokenLinks.isEmpty()) {
+      for (String name : voters()) {
         int side = networkPartitions.getOrDefault(name, 0);
         sides.computeIfAbsent(side, first -> new ArrayList<>()).add(name);
       }

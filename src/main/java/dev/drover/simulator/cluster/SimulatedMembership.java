@@ -130,6 +130,10 @@ public final class SimulatedMembership {
           world.pair().membersMeet(partition, reports);
         } else if (newMembers.size() < first.members.size()) {
           world.pair().membersSeparated(first.state);
+        } else {
+          newMembers.stream()
+              .filter(node -> !first.members.contains(node))
+              .forEach(node -> world.pair().daemonReturns(partition, node));
         }
         updateMembers(partition, first.members, newMembers, reports, hasQuorum);
         after.add(partition);

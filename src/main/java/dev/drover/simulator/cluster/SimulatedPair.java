@@ -87,7 +87,8 @@ public final class SimulatedPair {
       splitLoser =
           members.stream()
               .max(
-                  Comparator.comparing((String member) -> !world.machines().hasReach(member))
+                  Comparator.comparing((String member) -> !world.machines().machine(member).isAnswering())
+                      .thenComparing(member -> !world.machines().hasReach(member))
                       .thenComparing(member -> !LostChanges.runsOwnService(state, member))
                       .thenComparing(Comparator.naturalOrder()))
               .orElseThrow();
@@ -100,6 +101,13 @@ public final class SimulatedPair {
     if (loser != null && reports.keySet().containsAll(members)) {
       reports.computeIfPresent(loser, (name, node) -> node.withFlag(NodeFlag.SPLIT_INDEX, 0L));
       partition.updateState(status -> status.node(loser).set(NodeFlag.SPLIT_INDEX, 0L));
+    }
+  }
+
+  /** Does the same for a member whose daemon returns, if its services have run on without it. */
+  void daemonReturns(Partition partition, String node) {
+    if (node.equals(splitLoser) && world.machines().machine(node).runsServices()) {
+      partition.updateState(status -> status.node(node).set(NodeFlag.SPLIT_INDEX, 0L));
     }
   }
 
@@ -149,9 +157,7 @@ public final class SimulatedPair {
   FencingAssignment inTurn(Partition partition, FencingAssignment assignment) {
     String target = assignment.target();
 
-    // The daemon skips the added time for a machine that is reported off.
     if (!members.contains(target)
-        || !world.machines().machine(target).hasPower()
         || !isAlone(partition.members())
         || partition.contains(target)
         || partnerOf(target).equals(soleVoter)) {
@@ -268,7 +274,9 @@ public final class SimulatedPair {
 
   /** Returns why a member waits for an operator; empty if none does. */
   public Optional<PairObstacle> findWait() {
+    // The wait of a member that has its network is the one that keeps services from their clients.
     return world.membership().partitions().stream()
+        .sorted(Comparator.comparing(each -> each.members().stream().noneMatch(world.machines()::hasReach)))
         .flatMap(partition -> findWait(partition).stream())
         .findFirst();
   }

@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutedAction;
 import dev.drover.model.status.OperationResult;
@@ -24,7 +25,12 @@ public record StartedAction(
     Instant startTime) {
   /** Returns this fencing with the delay that its member really waits, so that reports show it. */
   StartedAction withFencingDelay(Duration delay) {
+    FencingActionDetails planned = FencingActionDetails.of(action);
+    if (planned.delay().toSeconds() == delay.toSeconds() && planned.skippableDelay().isZero()) {
+      return this;
+    }
     Map<String, String> parameters = new LinkedHashMap<>(action.parameters());
+    parameters.remove(Action.SKIPPABLE_FENCING_DELAY);
     parameters.put(Action.FENCING_DELAY, Long.toString(delay.toSeconds()));
     Action delayed =
         new Action(

@@ -1,5 +1,6 @@
 package dev.drover.simulator.exploration;
 
+import dev.drover.model.config.SignerConfig;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
@@ -27,6 +28,9 @@ final class CheckFaults {
 
   private static final Duration MIN_WARM_UP = Duration.ofMinutes(1);
 
+  /** The time after its margin in which a signer gets its block, starts, and sees another one. */
+  private static final Duration SIGNER_START = Duration.ofSeconds(40);
+
   private CheckFaults() {}
 
   /**
@@ -48,10 +52,15 @@ final class CheckFaults {
                           FIRST_VALUE.toPlainString(),
                           RISE_PER_MINUTE)));
     }
+    Duration handover =
+        SignerConfig.in(configuration).stream()
+            .map(signer -> Duration.ofMillis(signer.marginMs()).plus(SIGNER_START))
+            .max(Comparator.naturalOrder())
+            .orElse(Duration.ZERO);
     CheckConfig.in(configuration)
         .map(CheckFaults::timeToCompare)
         .max(Comparator.naturalOrder())
-        .map(time -> Collections.max(List.of(time, MIN_WARM_UP)))
+        .map(time -> Collections.max(List.of(handover.plus(time), MIN_WARM_UP)))
         .ifPresent(
             time -> events.add(new ScenarioEvent.TimePasses(Duration.ofSeconds(time.toSeconds()))));
     return events;

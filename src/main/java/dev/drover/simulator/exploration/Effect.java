@@ -83,9 +83,14 @@ public record Effect(
     return kind != Kind.UNAFFECTED && kind != Kind.NOT_RUNNING;
   }
 
+  /** Whether the service does not serve again without an operator. */
+  boolean isLastingOutage() {
+    return kind == Kind.STAYS_DOWN || kind == Kind.KEEPS_FAILING || kind == Kind.BLOCKED;
+  }
+
   /** Describes the effect in a few words, without the reason. */
   public String description() {
-    String seconds = downtime.plusMillis(999).toSeconds() + " s";
+    String seconds = Outage.format(downtime);
     return switch (kind) {
       case UNAFFECTED -> "unaffected";
       case NOT_RUNNING -> "not running";
@@ -97,7 +102,7 @@ public record Effect(
       case IMPAIRED -> "impaired";
       case RESTARTS -> "restarts, " + seconds;
       case MOVES -> "moves to " + String.join(", ", nodes) + ", " + seconds;
-      case RUNS_TWICE -> "runs twice";
+      case RUNS_TWICE -> downtime.isZero() ? "runs twice" : "runs twice, " + seconds;
       case KEEPS_FAILING -> "keeps failing";
       case BLOCKED -> "blocked";
       case STAYS_DOWN -> "stays down";

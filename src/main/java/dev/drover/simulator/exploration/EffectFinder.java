@@ -1,5 +1,10 @@
 package dev.drover.simulator.exploration;
 
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import dev.drover.simulator.OutagePeriod;
+import dev.drover.simulator.Availability;
+import dev.drover.simulator.ServingConditions;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.model.Role;
 import dev.drover.model.config.CheckConfig;
@@ -45,12 +50,23 @@ public final class EffectFinder {
   /** The primitives that were promoted. The service is available only while they are. */
   private final Set<String> promoted;
 
-  EffectFinder(ResourceConfig service, List<StepReport> steps, EndState end) {
+  /** The steps before the fault, and those from it on. */
+  private final List<StepReport> allSteps;
+
+  private final ServingConditions conditions;
+
+  /** The services in the end, on the machines that clients reach. */
+  private final Map<String, Map<String, Role>> after;
+
+  EffectFinder(ResourceConfig service, List<StepReport> earlier, List<StepReport> steps, EndState end) {
     this.end = end;
     this.service = service;
     this.steps = steps;
     last = steps.get(steps.size() - 1);
-    before = steps.get(0).servicesBefore();
+    allSteps = Stream.concat(earlier.stream(), steps.stream()).toList();
+    conditions = ServingConditions.after(allSteps);
+    before = withNetwork(steps.get(0).servicesBefore(), ServingConditions.after(earlier));
+    after = withNetwork(last.servicesAfter(), conditions);
     List<ResourceConfig> parts = service.members().isEmpty() ? List.of(service) : service.members();
     primitives =
         parts.stream()
@@ -65,14 +81,25 @@ public final class EffectFinder {
             .collect(Collectors.toSet());
   }
 
+  private static Map<String, Map<String, Role>> withNetwork(
+      Map<String, Map<String, Role>> running, ServingConditions conditions) {
+    Map<String, Map<String, Role>> reachable = new LinkedHashMap<>(running);
+    reachable.keySet().removeIf(node -> !conditions.hasNetwork(node));
+    return reachable;
+  }
+
+  ResourceConfig service() {
+    return service;
+  }
+
   /** Finds the effect of a step in which all checks pass, and no pair has to wait. */
   public static Effect find(ResourceConfig service, StepReport step) {
-    return new EffectFinder(service, List.of(step), EndState.PLAIN).find(List.of());
+    return new EffectFinder(service, List.of(), List.of(step), EndState.PLAIN).find(List.of());
   }
 
   Effect find(List<Violation> violations) {
     List<String> from = servingNodes(before);
-    List<String> to = servingNodes(last.servicesAfter());
+    List<String> to = servingNodes(after);
     Optional<Violation> violation = violations.stream().filter(this::concernsService).findFirst();
     if (violation.isPresent()) {
       Violation found = violation.get();
@@ -88,7 +115,7 @@ public final class EffectFinder {
     if (runsTwiceByMark()) {
       String reason =
           "both members run the service while they are apart, because it is marked as safe to run twice";
-      return new Effect(service.id(), Kind.RUNS_TWICE, to, Duration.ZERO, reason, null);
+      return new Effect(service.id(), Kind.RUNS_TWICE, servingNodes(last.servicesAfter()), OutagePeriod.total(findEndedOutages()), reason, null);
     }
     Optional<ResourceAssessment> blocked =
         last.views().stream()
@@ -101,15 +128,22 @@ public final class EffectFinder {
               + " has failed, and the cluster waits for an operator to stop it and clean up";
       return new Effect(service.id(), Kind.BLOCKED, to, Duration.ZERO, reason, null);
     }
+    Optional<String> halfStopped = findHalfStopped();
+    if (halfStopped.isPresent()) {
+      String reason =
+          "the stop of %s has failed, and the cluster cannot make sure that it has ended"
+              .formatted(halfStopped.get());
+      return new Effect(service.id(), Kind.BLOCKED, to, Duration.ZERO, reason, null);
+    }
     List<ActiveCheck> sick =
         end.sickChecks().stream().filter(check -> primitives.contains(check.service())).toList();
     if (sick.stream().map(ActiveCheck::node).toList().containsAll(to)) {
       return keepsFailing(sick.get(0), to);
     }
-    Optional<Duration> downtime = findDowntime(from);
-    if (downtime.isPresent() || Collections.disjoint(from, to)) {
+    List<OutagePeriod> outages = findEndedOutages();
+    if (!outages.isEmpty() || Collections.disjoint(from, to)) {
       return effect(
-          from.containsAll(to) ? Kind.RESTARTS : Kind.MOVES, to, downtime.orElse(Duration.ZERO));
+          from.containsAll(to) ? Kind.RESTARTS : Kind.MOVES, to, OutagePeriod.total(outages));
     }
     Kind kind = findInstanceChange(from, to);
     Optional<String> impairment =
@@ -121,6 +155,12 @@ public final class EffectFinder {
         kind == Kind.LOSES_INSTANCE ? findUnnoticedDeath() : Optional.empty();
     String reason = death.map(UnnoticedDeath::sentence).orElse(null);
     return new Effect(service.id(), kind, to, Duration.ZERO, reason, null);
+  }
+
+  private Optional<String> findHalfStopped() {
+    return primitives.stream()
+        .filter(each -> new Availability(each, allSteps).state() == Availability.State.HALF_STOPPED)
+        .findFirst();
   }
 
   private Optional<String> findLag(List<String> nodes) {
@@ -179,36 +219,10 @@ public final class EffectFinder {
     return new Effect(service.id(), Kind.KEEPS_FAILING, nodes, Duration.ZERO, reason, null);
   }
 
-  /** Whether the first step cuts all these nodes off from their clients. */
-  private boolean losesNetworkOn(List<String> nodes) {
-    return steps.get(0).step().events().stream()
-        .anyMatch(
-            event ->
-                event instanceof ScenarioEvent.NetworkSplits split
-                    && split.withoutReach().containsAll(nodes));
-  }
-
-  /** Whether a check of the service fails on all these nodes from the first step on. */
-  private boolean failsCheckOn(List<String> nodes) {
-    if (nodes.stream()
-        .allMatch(
-            node -> steps.get(0).step().events().contains(new ChainEvent.NodeLags(node, null)))) {
-      return true;
-    }
-    return steps.get(0).appliedEvents().stream()
-        .anyMatch(
-            applied ->
-                applied.event() instanceof ScenarioEvent.CheckReturns result
-                    && result.risePerMinute() == 0
-                    && result.resource() != null
-                    && primitives.contains(result.resource())
-                    && (result.node() == null || nodes.equals(List.of(result.node()))));
-  }
-
   /** Returns what has happened to the instances of a service that was available all the time. */
   private Kind findInstanceChange(List<String> from, List<String> to) {
     int count = countInstances(before);
-    int countAfter = countInstances(last.servicesAfter());
+    int countAfter = countInstances(after);
     if (countAfter != count) {
       return countAfter < count ? Kind.LOSES_INSTANCE : Kind.GAINS_INSTANCE;
     }
@@ -228,6 +242,12 @@ public final class EffectFinder {
       return isIgnored
           ? "a monitor reports that " + primitive + " has died, but the failure is ignored"
           : "no monitor notices that " + primitive + " has died";
+    }
+
+    String remedy() {
+      return isIgnored
+          ? "remove `on-fail: ignore` from the monitor of " + primitive
+          : "give %s a monitor, for each of its roles".formatted(primitive);
     }
   }
 
@@ -294,40 +314,35 @@ public final class EffectFinder {
         .sum();
   }
 
-  /** Returns the time from the first outage, or the stop that led to it, to the end of the last. */
-  private Optional<Duration> findDowntime(List<String> formerNodes) {
-    Instant lost = null;
-    Instant restored = null;
-    boolean isAvailable = true;
-    for (StepReport step : steps) {
-      for (StateChange change : step.stateChanges()) {
-        boolean wasAvailable = isAvailable;
-        isAvailable = !servingNodes(change.runningServices()).isEmpty();
-        lost = lost == null && !isAvailable ? change.time() : lost;
-        restored = isAvailable && !wasAvailable ? change.time() : restored;
-      }
+  /** Returns when any of the primitives was down since the fault. */
+  private List<OutagePeriod> findEndedOutages() {
+    Instant fault = steps.get(0).startTime();
+    return OutagePeriod.union(
+        primitives.stream()
+            .flatMap(primitive -> new Availability(primitive, allSteps).endedOutages().stream())
+            .filter(period -> !period.start().isBefore(fault) && period.end().isAfter(fault))
+            .toList());
+  }
+
+  /** Returns the outage that an effect stands for; empty if the service has served all the time. */
+  Optional<Outage> findOutage(Effect effect, FaultSequence faults) {
+    // A clone still serves while one of its instances is blocked.
+    boolean servesElsewhere =
+        effect.kind() == Kind.BLOCKED && effect.nodes().size() > 1 && findHalfStopped().isEmpty();
+    if (effect.isLastingOutage() && !servesElsewhere) {
+      return Optional.of(new LastingOutageCause(this, effect, faults, last, end).find());
     }
-    if (lost == null || restored == null) {
-      return Optional.empty();
-    }
-    if (losesNetworkOn(formerNodes)) {
-      return Optional.of(
-          Duration.between(steps.get(0).startTime(), restored).plus(end.detectionDelay()));
-    }
-    if (!end.detectionDelay().isZero() && lost.equals(steps.get(0).startTime())) {
-      return Optional.of(Duration.between(lost, restored).plus(end.detectionDelay()));
-    }
-    if (failsCheckOn(formerNodes)) {
-      return Optional.of(Duration.between(steps.get(0).startTime(), restored));
-    }
-    Stream<Instant> stops =
-        steps.stream()
-            .flatMap(step -> step.performedActions().stream())
-            .filter(action -> primitives.stream().anyMatch(name -> action.stops(name, formerNodes)))
-            .map(PerformedAction::startTime);
-    return Optional.of(
-        Duration.between(
-            stops.reduce(lost, (one, other) -> one.isBefore(other) ? one : other), restored));
+    return effect.downtime().isZero()
+        ? Optional.empty()
+        : Optional.of(new DowntimeCause(findEndedOutages(), faults, steps).find(service.id()));
+  }
+
+  /** Returns the view of the partition that could run the service; empty if no node is left. */
+  Optional<PartitionView> findDecidingView() {
+    return last.views().stream()
+        .max(
+            Comparator.comparing((PartitionView view) -> view.assessment().quorate())
+                .thenComparing(view -> view.members().stream().anyMatch(conditions::hasNetwork)));
   }
 
   private Stream<ResourceAssessment> assessedParts(PartitionView view) {
@@ -339,11 +354,7 @@ public final class EffectFinder {
   }
 
   private Effect explainOutage() {
-    Optional<PartitionView> found =
-        last.views().stream()
-            .filter(view -> view.assessment().quorate())
-            .findFirst()
-            .or(() -> last.views().stream().findFirst());
+    Optional<PartitionView> found = findDecidingView();
     if (found.isEmpty()) {
       return staysDown("no node is left", null);
     }

@@ -17,16 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param pairWait why a member of a pair waits for an operator; null if none does
  * @param ignoredObstacles where a pair would have waited, although the simulation has continued
  * @param slowChecks the checks whose values are far behind
- * @param detectionDelay how much longer a real cluster takes to notice the fault
  */
 record EndState(
     List<ActiveCheck> sickChecks,
     @Nullable PairObstacle pairWait,
     List<PairObstacle> ignoredObstacles,
-    List<ActiveCheck> slowChecks,
-    Duration detectionDelay) {
+    List<ActiveCheck> slowChecks) {
   /** The end of a simulation without sick checks, in which no pair has to wait. */
-  static final EndState PLAIN = new EndState(List.of(), null, List.of(), List.of(), Duration.ZERO);
+  static final EndState PLAIN = new EndState(List.of(), null, List.of(), List.of());
 
   static EndState of(ScenarioSimulator simulator, FaultSequence faults, StepReport last) {
     boolean isSlow = faults.kinds().contains(Fault.Kind.SLOW_PROGRESS);
@@ -41,11 +39,7 @@ record EndState(
         simulator.takeIgnoredPairObstacles(),
         simulator.activeChecks().stream()
             .filter(check -> isSlow && SlowProgress.isBehind(check))
-            .toList(),
-        faults.kinds().contains(Fault.Kind.POWER_LOSS)
-                || faults.kinds().contains(Fault.Kind.NETWORK_LOSS)
-            ? DetectionDelay.of(last.configuration(), last.endTime())
-            : Duration.ZERO);
+            .toList());
   }
 
   /** A value that has stopped everywhere is no failure, if the nodes can compare it. */

@@ -1,5 +1,8 @@
 package dev.drover.simulator.exploration;
 
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import java.time.Duration;
 import dev.drover.format.Prose;
 import java.util.List;
 import java.util.stream.Stream;
@@ -9,6 +12,7 @@ import java.util.stream.Stream;
  *
  * @param assumptions what the simulation takes for granted, as sentences
  * @param startWarnings about the cluster before the first fault, as sentences
+ * @param maxDowntime the longest outage that the user accepts; null if there is no limit
  */
 public record Exploration(
     String name,
@@ -16,7 +20,8 @@ public record Exploration(
     List<Finding> findings,
     Coverage coverage,
     List<String> assumptions,
-    List<String> startWarnings) {
+    List<String> startWarnings,
+    @Nullable Duration maxDowntime) {
   /**
    * How much was tried.
    *
@@ -39,7 +44,15 @@ public record Exploration(
   }
 
   public Exploration withFindings(List<Finding> newFindings) {
-    return new Exploration(name, table, newFindings, coverage, assumptions, startWarnings);
+    return new Exploration(name, table, newFindings, coverage, assumptions, startWarnings, maxDowntime);
+  }
+
+  public Exploration withMaxDowntime(@Nullable Duration limit) {
+    return new Exploration(name, table, findings, coverage, assumptions, startWarnings, limit);
+  }
+
+  public OutageSummary outages() {
+    return new OutageSummary(table, maxDowntime);
   }
 
   /** Returns the warnings about the start and about the table. */
@@ -52,29 +65,55 @@ public record Exploration(
     PASSED,
     /** No violation was found, but something was not covered. */
     INCOMPLETE,
-    VIOLATED
+    /** No violation was found, but an outage is longer than the user accepts. */
+    DOWNTIME_EXCEEDED,
+    VIOLATED;
+
+    /** Returns the name in JSON. */
+    public String label() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
   }
 
   public Result result() {
     if (!findings.isEmpty()) {
       return Result.VIOLATED;
     }
+    if (outages().exceedsLimit()) {
+      return Result.DOWNTIME_EXCEEDED;
+    }
     return coverage.isComplete() ? Result.PASSED : Result.INCOMPLETE;
   }
 
-  /** Returns the result in a sentence without a full stop. */
+  /** Returns the result of the safety checks in a sentence without a full stop. */
   public String summary() {
     String sequences =
         Prose.count(coverage.sequences(), "sequence")
             + " of up to "
             + Prose.count(coverage.maxFaults(), "fault");
-    String gaps = coverage.isComplete() ? "" : "; the search is incomplete";
-    return switch (result()) {
-      case PASSED -> "No violation in " + sequences;
-      case INCOMPLETE ->
-          "INCOMPLETE: no violation in %s, but what was not covered may be unsafe"
-              .formatted(sequences);
-      case VIOLATED -> Prose.count(findings.size(), "violation") + " in " + sequences + gaps;
-    };
+    if (!findings.isEmpty()) {
+      String gaps = coverage.isComplete() ? "" : "; the search is incomplete";
+      return Prose.count(findings.size(), "violation") + " in " + sequences + gaps;
+    }
+    return coverage.isComplete()
+        ? "No violation in " + sequences
+        : "INCOMPLETE: no violation in %s, but what was not covered may be unsafe"
+            .formatted(sequences);
+  }
+
+  /** Returns all that the search has found, in sentences without a full stop. */
+  public List<String> conclusions() {
+    if (table.rows().isEmpty()) {
+      return List.of(summary());
+    }
+    if (findings.isEmpty()) {
+      return Stream.concat(Stream.of(summary(), outages().sentence()), outages().verdict().stream())
+          .toList();
+    }
+    // An unsafe fault has no downtime, so a good word about the outages would mislead.
+    return Stream.concat(
+            outages().verdict().filter(verdict -> outages().exceedsLimit()).stream(),
+            Stream.of(summary()))
+        .toList();
   }
 }

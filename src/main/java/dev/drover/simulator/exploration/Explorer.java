@@ -1,5 +1,6 @@
 package dev.drover.simulator.exploration;
 
+import java.util.function.Consumer;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
@@ -57,12 +58,16 @@ public final class Explorer {
   /** Learns how far a search is. It is called by the thread that searches. */
   @FunctionalInterface
   public interface ProgressListener {
-    /** Reports that {@code done} of the {@code total} sequences of a length have been tried. */
+    /**
+     * Reports that {@code done} of the {@code total} sequences of some number of faults have been
+     * tried. A fault and its trigger count as one if only single faults are searched.
+     */
     void progressed(int faults, int done, long total, int findings);
   }
 
   private final Limits limits;
   private final ProgressListener listener;
+  private final Consumer<Trial> observer;
   private final FaultCatalogue catalogue;
 
   @SuppressWarnings("ThreadLocalUsage") // only the threads of this search use it
@@ -86,12 +91,14 @@ public final class Explorer {
       Scenario start,
       Limits limits,
       ProgressListener listener,
+      Consumer<Trial> observer,
       FaultCatalogue catalogue,
       TransitionPlanner planner,
       List<Expectation> invariants,
       long startNanos) {
     this.limits = limits;
     this.listener = listener;
+    this.observer = observer;
     this.catalogue = catalogue;
     this.startNanos = startNanos;
     Supplier<SequenceRunner> runner =
@@ -120,6 +127,17 @@ public final class Explorer {
       Limits limits,
       ProgressListener listener,
       Predicate<Fault> isSelected) {
+    return explore(planner, startingPoint, limits, listener, isSelected, trial -> {});
+  }
+
+  /** Also passes on the end of each sequence, in the order of the search. */
+  static Exploration explore(
+      TransitionPlanner planner,
+      StartingPoint startingPoint,
+      Limits limits,
+      ProgressListener listener,
+      Predicate<Fault> isSelected,
+      Consumer<Trial> observer) {
     long startNanos = System.nanoTime();
     Scenario start = startingPoint.scenario();
     // In a large cluster, one sequence can take minutes.
@@ -141,7 +159,7 @@ public final class Explorer {
       var coverage = new Exploration.Coverage(limits.faults(), 0, 0, 0, true, List.of(gap));
       FaultTable table = FaultTable.of(start.cluster().configuration(), List.of());
       return new Exploration(
-          start.name(), table, List.of(), coverage, assumptions(startingPoint), List.of());
+          start.name(), table, List.of(), coverage, assumptions(startingPoint), List.of(), null);
     }
     List<Violation> violations =
         setup.stream()
@@ -156,7 +174,7 @@ public final class Explorer {
     FaultCatalogue catalogue =
         new FaultCatalogue(settled.configuration(), startingPoint.attributes());
     Explorer explorer =
-        new Explorer(start, limits, listener, catalogue, limited, invariants, startNanos);
+        new Explorer(start, limits, listener, observer, catalogue, limited, invariants, startNanos);
     List<StoppedResource> stopped = StartWarnings.findStopped(settled);
     if (!stopped.isEmpty()) {
       List<String> names = stopped.stream().map(StoppedResource::name).distinct().toList();
@@ -181,7 +199,7 @@ public final class Explorer {
             explorer.hasReachedLimit,
             List.copyOf(explorer.gaps)),
         assumptions(startingPoint),
-        StartWarnings.of(stopped, settled.configuration()));
+        StartWarnings.of(stopped, settled.configuration()), null);
   }
 
   private static List<String> assumptions(StartingPoint start) {
@@ -282,7 +300,8 @@ public final class Explorer {
         break;
       }
       tried++;
-      listener.progressed(length, ++done, total, findings.findings().size());
+      done++;
+      reportProgress(length, done, total);
     }
     if (done < total) {
       hasReachedLimit = true;
@@ -298,6 +317,15 @@ public final class Explorer {
                   length < limits.faults() ? ", nor any longer one" : ""));
     }
     return done == total;
+  }
+
+  private void reportProgress(int length, int done, long total) {
+    int found = findings.findings().size();
+    if (limits.faults() == 1) {
+      listener.progressed(1, tried, tried + total - done + queuedTotal, found);
+    } else {
+      listener.progressed(length, done, total, found);
+    }
   }
 
   private String describeLength(int length) {
@@ -323,6 +351,7 @@ public final class Explorer {
   }
 
   private void record(Trial trial) {
+    observer.accept(trial);
     findings.add(trial.sequence(), trial.violations());
     if (trial.entry() != null) {
       entries.add(trial.entry());

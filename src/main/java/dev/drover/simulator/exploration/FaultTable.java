@@ -1,5 +1,6 @@
 package dev.drover.simulator.exploration;
 
+import java.util.LinkedHashMap;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.Grouping;
@@ -41,6 +42,7 @@ public record FaultTable(List<String> services, List<Row> rows) {
    * @param effects one for each service, with the longest downtime of the faults
    * @param fenced the nodes that are fenced
    * @param harmed the services that the cluster interrupts although no fault has hit them
+   * @param outages the longest one of each service that has any
    * @param pairObstacles why a pair would behave differently, if the witnesses are not known
    */
   public record Row(
@@ -49,6 +51,7 @@ public record FaultTable(List<String> services, List<Row> rows) {
       List<Effect> effects,
       List<String> fenced,
       List<String> harmed,
+      List<Outage> outages,
       List<PairObstacle> pairObstacles) {
     /** Describes each of the faults. */
     public List<String> faults() {
@@ -66,9 +69,11 @@ public record FaultTable(List<String> services, List<Row> rows) {
       List<Effect> effects,
       List<String> fenced,
       List<String> harmed,
+      List<Outage> outages,
       List<PairObstacle> pairObstacles) {
     static Entry of(
         FaultSequence faults,
+        List<StepReport> setup,
         List<StepReport> steps,
         List<Violation> violations,
         EndState end,
@@ -76,10 +81,12 @@ public record FaultTable(List<String> services, List<Row> rows) {
       StepReport last = steps.get(steps.size() - 1);
       List<EffectFinder> finders =
           findServices(steps.get(0).configuration())
-              .map(service -> new EffectFinder(service, steps, end))
+              .map(service -> new EffectFinder(service, setup, steps, end))
               .toList();
       List<Effect> effects = finders.stream().map(finder -> finder.find(violations)).toList();
+      List<Outage> outages = new ArrayList<>();
       for (int i = 0; i < finders.size(); i++) {
+        finders.get(i).findOutage(effects.get(i), faults).ifPresent(outages::add);
         Optional<EffectFinder.UnnoticedDeath> death = finders.get(i).findUnnoticedDeath();
         if (death.isPresent()) {
           effects =
@@ -94,7 +101,7 @@ public record FaultTable(List<String> services, List<Row> rows) {
       }
       List<String> harmed = new HarmFinder(faults, steps).find(effects);
       return new Entry(
-          faults, effects, findFencedNodes(faults, steps), harmed, end.ignoredObstacles());
+          faults, effects, findFencedNodes(faults, steps), harmed, outages, end.ignoredObstacles());
     }
 
     /** The outcome of a fencing race is simulated as a loss of power. */
@@ -179,7 +186,19 @@ public record FaultTable(List<String> services, List<Row> rows) {
         similar.stream().map(Entry::effects).reduce(FaultTable::longer).orElseThrow(),
         similar.get(0).fenced(),
         similar.get(0).harmed(),
+        longestOutages(similar),
         similar.stream().flatMap(entry -> entry.pairObstacles.stream()).distinct().toList());
+  }
+
+  private static List<Outage> longestOutages(List<Entry> similar) {
+    Map<String, Outage> byService = new LinkedHashMap<>();
+    similar.stream()
+        .flatMap(entry -> entry.outages.stream())
+        .forEach(
+            outage ->
+                byService.merge(
+                    outage.service(), outage, (one, other) -> other.isLongerThan(one) ? other : one));
+    return List.copyOf(byService.values());
   }
 
   /** Whether any fault leads to fencing. */

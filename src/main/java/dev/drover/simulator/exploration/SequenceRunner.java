@@ -31,6 +31,7 @@ final class SequenceRunner {
   /**
    * What a sequence led to.
    *
+   * @param machines their state in the end
    * @param fingerprint identifies the final state; null if no further fault is to be tried there
    * @param duringStep the faults that could also have affected the last step
    * @param whileIdle the faults that can follow
@@ -39,6 +40,7 @@ final class SequenceRunner {
   record Trial(
       FaultSequence sequence,
       List<Violation> violations,
+      MachineSnapshot machines,
       @Nullable String fingerprint,
       List<Fault> duringStep,
       List<Fault> whileIdle,
@@ -51,7 +53,11 @@ final class SequenceRunner {
   private final Scenario start;
   private final FaultCatalogue catalogue;
   private final List<Expectation> invariants;
-  private boolean isSettingUp;
+
+  /** Decides what no later sequence repeats, so that these decisions do not fill the memory. */
+  private final TransitionPlanner uncachedPlanner;
+
+  private TransitionPlanner presentPlanner;
 
   SequenceRunner(
       TransitionPlanner planner,
@@ -60,6 +66,8 @@ final class SequenceRunner {
       List<Expectation> invariants) {
     this.setupPlanner = new DecisionCache(planner, start.cluster().configuration());
     this.planner = new DecisionCache(planner, start.cluster().configuration());
+    this.uncachedPlanner = planner;
+    this.presentPlanner = planner;
     this.start = start;
     this.catalogue = catalogue;
     this.invariants = invariants;
@@ -71,7 +79,11 @@ final class SequenceRunner {
    * @param continues whether to list the faults that can be added
    */
   List<Trial> run(FaultSequence faults, boolean continues) {
-    ScenarioSimulator simulator = setUpSimulator();
+    presentPlanner = setupPlanner;
+    ScenarioSimulator simulator =
+        new ScenarioSimulator((state, now) -> presentPlanner.plan(state, now), start);
+    List<StepReport> setup = start.steps().stream().map(simulator::runUnchecked).toList();
+    presentPlanner = planner;
     List<Step> steps = faults.steps();
     steps.subList(0, steps.size() - 1).forEach(simulator::runUnchecked);
 
@@ -85,6 +97,7 @@ final class SequenceRunner {
       steps = sequence.steps();
       StepReport report = simulator.runUnchecked(steps.get(steps.size() - 1));
       reports.add(report);
+      presentPlanner = continues ? planner : uncachedPlanner;
       Fault.Kind latest = sequence.faults().get(sequence.faults().size() - 1).kind();
       if (latest != Fault.Kind.FENCING_RACE && latest != Fault.Kind.NETWORK_LOSS) {
         for (Fault outcome : catalogue.raceOutcomes(observer, report)) {
@@ -97,20 +110,21 @@ final class SequenceRunner {
       FaultTable.Entry entry =
           wait.isEmpty() && FaultTable.shows(faults, catalogue)
               ? FaultTable.Entry.of(
-                  faults, reports, violations, EndState.of(simulator, faults, report), planner)
+                  faults, setup, reports, violations, EndState.of(simulator, faults, report), planner)
               : null;
+      MachineSnapshot machines = simulator.machines();
       if (continues && violations.isEmpty()) {
-        MachineSnapshot machines = simulator.machines();
         trials.add(
             new Trial(
                 sequence,
                 violations,
+                machines,
                 StateFingerprint.of(report, machines, simulator.activeFaults()),
                 catalogue.duringStep(observer, sequence),
                 catalogue.whileIdle(simulator, sequence),
                 entry));
       } else {
-        trials.add(new Trial(sequence, violations, null, List.of(), List.of(), entry));
+        trials.add(new Trial(sequence, violations, machines, null, List.of(), List.of(), entry));
       }
       sequence = wait.map(sequence::plus).orElse(null);
     }
@@ -125,17 +139,6 @@ final class SequenceRunner {
     steps.forEach(
         step -> violations.addAll(Violation.findAll(simulator.runUnchecked(step), checked)));
     return violations;
-  }
-
-  /** Returns a simulator that has run the steps before the first fault. */
-  private ScenarioSimulator setUpSimulator() {
-    isSettingUp = true;
-    ScenarioSimulator simulator =
-        new ScenarioSimulator(
-            (state, now) -> (isSettingUp ? setupPlanner : planner).plan(state, now), start);
-    start.steps().forEach(simulator::runUnchecked);
-    isSettingUp = false;
-    return simulator;
   }
 
   /** Returns a wait after which a monitor or a rule has reacted; empty if time changes nothing. */
@@ -214,7 +217,7 @@ final class SequenceRunner {
                 !actions(view.decision(), ignoresExpiry)
                     .equals(
                         actions(
-                            planner.plan(view.state(), step.endTime().plus(later)).decision(),
+                            presentPlanner.plan(view.state(), step.endTime().plus(later)).decision(),
                             ignoresExpiry)));
   }
 

@@ -1,5 +1,7 @@
 package dev.drover.simulator.fencing;
 
+import java.util.Collections;
+import org.jspecify.annotations.Nullable;
 import dev.drover.devices.FenceAgentAction;
 import dev.drover.devices.FencingDevice;
 import dev.drover.devices.FencingDeviceReader.ParsedDevice;
@@ -60,6 +62,8 @@ public final class SimulatedDevices implements FenceAgent, TaskTimer {
   private final Function<String, Health> health;
   private final boolean hasPower;
   private Duration now = Duration.ZERO;
+  private @Nullable Duration waited;
+  private @Nullable Duration switchedAfter;
 
   /**
    * Creates the devices for a request.
@@ -134,6 +138,9 @@ public final class SimulatedDevices implements FenceAgent, TaskTimer {
       return exit(Duration.ZERO, device.agent().contains("/") ? 1 : 0, "");
     }
     Health state = health.apply(device.id());
+    if (!is.test(FenceAgentAction.LIST) && !is.test(FenceAgentAction.STATUS)) {
+      noteSwitch(device, state);
+    }
     if (state != Health.WORKS) {
       return exit(state == Health.HANGS ? call.timeout() : FAILURE_DURATION, 1, "");
     } else if (is.test(FenceAgentAction.LIST)) {
@@ -142,6 +149,27 @@ public final class SimulatedDevices implements FenceAgent, TaskTimer {
       return exit(Duration.ZERO, hasPower ? 0 : STATUS_OFF, "");
     }
     return exit(SWITCH_DURATION, 0, "");
+  }
+
+  private void noteSwitch(FencingDevice device, Health state) {
+    if (waited == null) {
+      // Questions that a device does not answer take time too, but are no delay.
+      Duration delays = request.delay().plus(device.options().delay().shortestFor(request.node()));
+      waited = Collections.min(List.of(now, delays));
+    }
+    if (switchedAfter == null && state == Health.WORKS) {
+      switchedAfter = now;
+    }
+  }
+
+  /** Returns how long the member has waited before it asked the first device to switch. */
+  public Duration waited() {
+    return Objects.requireNonNullElse(waited, Duration.ZERO);
+  }
+
+  /** Returns when the first working device began to switch; if none did, the end of the wait. */
+  public Duration switchedAfter() {
+    return Objects.requireNonNullElse(switchedAfter, waited());
   }
 
   private CompletableFuture<FenceAgentResult> exit(Duration after, int code, String output) {

@@ -1,5 +1,6 @@
 package dev.drover.simulator.page;
 
+import dev.drover.simulator.report.OutageReport;
 import dev.drover.format.PrintableText;
 import dev.drover.simulator.Violation;
 import dev.drover.simulator.exploration.Effect;
@@ -41,7 +42,7 @@ public final class ExplorationPage {
     append(
         "p",
         exploration.result() == Exploration.Result.PASSED ? "sentence" : "sentence failed",
-        exploration.summary() + ".");
+        String.join(". ", exploration.conclusions()) + ".");
     appendList("Warnings", exploration.warnings());
     appendList("Not covered", exploration.coverage().gaps());
     for (Finding finding : exploration.findings()) {
@@ -54,6 +55,10 @@ public final class ExplorationPage {
             .append(escape(finding.saved().command()))
             .append("</code></p>\n");
       }
+    }
+    for (OutageReport.Section section : OutageReport.of(exploration.outages())) {
+      append("h2", "", section.title());
+      section.lines().forEach(line -> append("p", "", line));
     }
     appendTable(exploration.table());
     appendList("Assumptions", exploration.assumptions());

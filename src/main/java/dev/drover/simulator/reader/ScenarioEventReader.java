@@ -343,7 +343,10 @@ final class ScenarioEventReader {
       return new ScenarioEvent.NetworkHeals();
     }
     MapReader splits =
-        MapReader.open(value, "the network", List.of("splits", "without-reach"), problemCollector);
+        MapReader.open(value, "the network", List.of("splits", "without-reach", "link-breaks"), problemCollector);
+    if (splits.hasKey("link-breaks")) {
+      return readLink(splits);
+    }
     List<List<String>> partitions = new ArrayList<>();
     Set<String> seen = new LinkedHashSet<>();
     for (YamlNode each : splits.items("splits")) {
@@ -370,6 +373,21 @@ final class ScenarioEventReader {
     withoutReach.forEach(node -> checkNodeOrWitness(node.value(), node.position()));
     return new ScenarioEvent.NetworkSplits(
         List.copyOf(partitions), withoutReach.stream().map(YamlNode.Scalar::value).toList());
+  }
+
+  private ScenarioEvent readLink(MapReader network) {
+    YamlNode value = network.requiredNode("link-breaks");
+    List<YamlNode.Scalar> ends = network.texts(value, "two nodes");
+    ends.forEach(end -> checkNodeOrWitness(end.value(), end.position()));
+    List<String> names = ends.stream().map(YamlNode.Scalar::value).toList();
+    if (network.hasKey("splits") || network.hasKey("without-reach")) {
+      problemCollector.add(value.position(), "link-breaks", "it in an event of its own, without a split");
+    }
+    if (names.size() != 2 || names.get(0).equals(names.get(1))) {
+      problemCollector.add(value.position(), String.join(", ", names), "two different nodes");
+      return new ScenarioEvent.NetworkHeals();
+    }
+    return new ScenarioEvent.LinkBreaks(names.get(0), names.get(1));
   }
 
   private ScenarioEvent readChain(MapReader mapReader, String key) {

@@ -1,5 +1,8 @@
 package dev.drover.simulator.report;
 
+import java.util.stream.Stream;
+import java.time.Duration;
+import dev.drover.simulator.exploration.OutageSummary;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.simulator.Violation;
 import dev.drover.simulator.exploration.Effect;
@@ -29,9 +32,10 @@ public final class ExplorationJson {
   private void write(Exploration exploration) throws IOException {
     json.writeNumber("format", FORMAT);
     json.writeText("name", exploration.name());
-    json.writeText("result", exploration.result().name().toLowerCase(Locale.ROOT));
+    json.writeText("result", exploration.result().label());
     json.writeTextList("services", exploration.table().services());
     json.writeList("table", exploration.table().rows(), this::writeRow);
+    writeOutages(exploration.outages());
     json.writeList("violations", exploration.findings(), this::writeFinding);
     json.writeTextList("warnings", exploration.warnings());
     json.writeTextList("assumptions", exploration.assumptions());
@@ -47,6 +51,31 @@ public final class ExplorationJson {
     json.endObject();
   }
 
+  private void writeOutages(OutageSummary summary) throws IOException {
+    Duration limit = summary.limit();
+    if (limit != null) {
+      json.writeNumber("maxDowntimeMs", limit.toMillis());
+    }
+    json.writeList(
+        "outages",
+        Stream.concat(summary.lasting().stream(), summary.longest().stream()).toList(),
+        group -> writeOutage(group, summary.exceedsLimit(group)));
+  }
+
+  private void writeOutage(OutageSummary.Group group, boolean isTooLong) throws IOException {
+    json.writeTextList("services", group.services());
+    json.writeTextList("faults", group.faults());
+    Duration downtime = group.outage().downtime();
+    json.writeBoolean("staysDown", downtime == null);
+    if (downtime != null) {
+      json.writeNumber("downtimeMs", downtime.toMillis());
+    }
+    json.writeBoolean("unavoidable", !group.outage().isCounted());
+    json.writeBoolean("exceedsLimit", isTooLong);
+    json.writeText("cause", group.outage().cause());
+    json.writeText("remedy", group.outage().remedy());
+  }
+
   private void writeRow(Row row) throws IOException {
     json.writeText("title", row.title());
     json.writeTextList("faults", row.faults());
@@ -59,7 +88,7 @@ public final class ExplorationJson {
     json.writeText("service", effect.service());
     json.writeText("effect", effect.kind().label());
     json.writeTextList("nodes", effect.nodes());
-    if (effect.kind() == Effect.Kind.MOVES || effect.kind() == Effect.Kind.RESTARTS) {
+    if (effect.kind() == Effect.Kind.MOVES || effect.kind() == Effect.Kind.RESTARTS || !effect.downtime().isZero()) {
       json.writeNumber("downtimeMs", effect.downtime().toMillis());
     }
     json.writeText("reason", effect.reason());

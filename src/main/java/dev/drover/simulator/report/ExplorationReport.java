@@ -18,9 +18,6 @@ import java.util.stream.Stream;
 
 /** Writes the result of an exploration as text. */
 public final class ExplorationReport {
-  /** A wider table is written as a list of the affected services. */
-  private static final int MAX_WIDTH = 128;
-
   private static final int MAX_LISTED = 8;
 
   private final StringBuilder text = new StringBuilder();
@@ -52,13 +49,15 @@ public final class ExplorationReport {
       }
     }
     exploration.assumptions().forEach(assumption -> text.append(assumption).append('\n'));
+    OutageReport.of(exploration.outages()).forEach(report::append);
     exploration.findings().forEach(report::append);
     text.append('\n');
     exploration
         .coverage()
         .gaps()
         .forEach(gap -> text.append("Not covered: ").append(gap).append('\n'));
-    return text.append(exploration.summary()).append(".\n").toString();
+    exploration.conclusions().forEach(sentence -> text.append(sentence).append(".\n"));
+    return text.toString();
   }
 
   private void appendWarnings() {
@@ -74,21 +73,13 @@ public final class ExplorationReport {
 
   private void appendTable() {
     List<List<String>> lines = new ArrayList<>();
-    lines.add(line("Fault", table.services().stream(), "Fenced", "Harmed"));
+    lines.add(line("Fault", "Fenced", "Effect"));
     for (Row row : table.rows()) {
-      lines.add(
-          line(
-              row.title(),
-              row.effects().stream().map(this::cell),
-              String.join(", ", row.fenced()),
-              String.join(", ", limit(row.harmed()))));
+      List<String> effects = describeEffects(row);
+      lines.add(line(row.title(), String.join(", ", row.fenced()), effects.get(0)));
+      effects.stream().skip(1).forEach(effect -> lines.add(line("", "", effect)));
     }
-    List<String> aligned = Columns.align(lines);
-    if (aligned.stream().allMatch(line -> line.length() <= MAX_WIDTH)) {
-      aligned.forEach(line -> text.append(line).append('\n'));
-    } else {
-      table.rows().forEach(this::appendAsList);
-    }
+    Columns.align(lines).forEach(line -> text.append(line).append('\n'));
     text.append('\n');
     for (int i = 0; i < reasons.size(); i++) {
       text.append("[%d] %s\n".formatted(i + 1, reasons.get(i)));
@@ -96,43 +87,34 @@ public final class ExplorationReport {
     text.append(reasons.isEmpty() ? "" : "\n");
   }
 
-  private List<String> line(String title, Stream<String> cells, String fenced, String harmed) {
-    List<String> line = new ArrayList<>(List.of(title));
-    cells.forEach(line::add);
-    if (table.hasFencing()) {
-      line.add(fenced);
-    }
-    if (table.hasHarm()) {
-      line.add(harmed);
-    }
-    return line;
+  private List<String> line(String fault, String fenced, String effect) {
+    return table.hasFencing() ? List.of(fault, fenced, effect) : List.of(fault, effect);
   }
 
-  private void appendAsList(Row row) {
+  /** Returns a line for each effect, with the services that it applies to. */
+  private List<String> describeEffects(Row row) {
     Map<String, List<String>> servicesByEffect =
         row.effects().stream()
             .filter(Effect::isChange)
             .collect(
                 Collectors.groupingBy(
-                    this::cell,
+                    effect -> cell(effect) + (row.harmed().contains(effect.service()) ? " (harmed)" : ""),
                     LinkedHashMap::new,
                     Collectors.mapping(Effect::service, Collectors.toList())));
-    text.append(row.title())
-        .append(servicesByEffect.isEmpty() ? ": no service is affected\n" : ":\n");
+    List<String> lines = new ArrayList<>();
     servicesByEffect.forEach(
-        (effect, services) ->
-            text.append("  %s: %s\n".formatted(String.join(", ", limit(services)), effect)));
-    if (!row.fenced().isEmpty()) {
-      text.append("  fenced: %s\n".formatted(String.join(", ", row.fenced())));
-    }
-    if (!row.harmed().isEmpty()) {
-      text.append("  harmed: %s\n".formatted(String.join(", ", limit(row.harmed()))));
-    }
+        (effect, services) -> lines.add(String.join(", ", limit(services)) + ": " + effect));
+    return lines.isEmpty() ? List.of("no service is affected") : lines;
   }
 
   private String cell(Effect effect) {
     int reason = effect.note() == null ? -1 : reasons.indexOf(effect.note());
     return effect.description() + (reason < 0 ? "" : " [" + (reason + 1) + "]");
+  }
+
+  private void append(OutageReport.Section section) {
+    text.append('\n').append(section.title()).append('\n');
+    section.lines().forEach(line -> text.append("  ").append(line).append('\n'));
   }
 
   private void append(Finding finding) {
@@ -145,7 +127,7 @@ public final class ExplorationReport {
     }
   }
 
-  private static List<String> limit(List<String> items) {
+  static List<String> limit(List<String> items) {
     return items.size() <= MAX_LISTED
         ? items
         : Stream.concat(

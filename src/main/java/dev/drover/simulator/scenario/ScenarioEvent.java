@@ -22,6 +22,7 @@ public sealed interface ScenarioEvent
         ScenarioEvent.ClusterRechecks,
         ScenarioEvent.QuorumChanged,
         ScenarioEvent.NetworkSplits,
+        ScenarioEvent.LinkBreaks,
         ScenarioEvent.NetworkHeals,
         ScenarioEvent.TicketChanged,
         ScenarioEvent.HandoverSkipped,
@@ -149,6 +150,14 @@ public sealed interface ScenarioEvent
           + (withoutReach.isEmpty()
               ? ""
               : ", and " + String.join(" and ", withoutReach) + " from the reach addresses");
+    }
+  }
+
+  /** Two voters no longer reach each other. Both still reach everything else. */
+  record LinkBreaks(String one, String other) implements ScenarioEvent {
+    @Override
+    public String description() {
+      return "the link between " + one + " and " + other + " breaks";
     }
   }
 

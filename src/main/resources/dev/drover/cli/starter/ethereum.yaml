@@ -58,9 +58,9 @@ resources:
         interval: 4s
         # Three minutes, so that a restart of the beacon node does not restart the validator.
         failures: 45
-        advances-within: 2min
+        advances-within: 1min
         max-behind: 3min
-        startup: 5min
+        startup: 1min
       # This asks the validator client itself, because the beacon node keeps advancing while that client hangs.
       answers: {http: ${check-url}, startup: 3min}
   %include devices.yaml

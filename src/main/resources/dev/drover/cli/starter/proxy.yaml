@@ -35,7 +35,8 @@ resources:
       %end
   %include address.yaml
     %unless fencing
-    options: {x-drover-safe-to-run-twice: true}
+    # Without fencing, a stop that has failed is repeated only when that failure expires.
+    options: {x-drover-safe-to-run-twice: true, failure-timeout: 5min}
     %end
   %if fencing
     options: {priority: 10}

@@ -244,6 +244,9 @@
 - event: {network: {splits: [$1, $2], without-reach: $3}}
   sentence: the network separates {names} from {names}, and {names} from the reach addresses
   example: the network separates "node1" from "node2", and "node1" from the reach addresses
+- event: {network: {link-breaks: [$1, $2]}}
+  sentence: the link between {string} and {string} breaks
+  example: the link between "node1" and "node2" breaks
 - event: {network: heals}
   sentence: the network heals
   example: the network heals

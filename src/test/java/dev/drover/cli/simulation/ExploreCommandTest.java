@@ -58,10 +58,10 @@ class ExploreCommandTest {
 
     assertThat(explore(cluster))
         .startsWith("1\n")
-        .containsPattern("the network splits +UNSAFE")
+        .containsPattern("the network splits +signer: UNSAFE")
         .contains(
             "signer runs on a and b", "drover test " + scenario, "2 violations", "Risk: two copies")
-        .containsPattern("stop of signer fails on a +blocked");
+        .containsPattern("stop of signer fails on a +signer: blocked");
     assertThat(own).hasContent("the user's text");
     assertThat(explore(cluster, "--max-sequences=5"))
         .contains("drover test " + scenario, "Not covered:");
@@ -130,7 +130,7 @@ class ExploreCommandTest {
                 write("many.yaml", FENCED.replace("constraints:", services + "constraints:")),
                 "--max-sequences=1"))
         .startsWith("0\nINCOMPLETE: ")
-        .contains("\na loses power:\n  signer, ", "  fenced: a\n", "\nINCOMPLETE: no violation")
+        .contains("\na loses power  a       signer, ", "\nINCOMPLETE: no violation")
         .contains(": moves to b, ");
     assertThat(folder.resolve("out")).doesNotExist();
   }

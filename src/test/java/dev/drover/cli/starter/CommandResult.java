@@ -8,9 +8,9 @@ import java.io.StringWriter;
 import java.util.stream.Stream;
 
 /** The exit code and the whole output of a command. */
-record CommandResult(int exitCode, String output) {
+public record CommandResult(int exitCode, String output) {
   /** Runs the words of a line, followed by arguments that may contain spaces. */
-  static CommandResult run(String line, Object... arguments) {
+  public static CommandResult run(String line, Object... arguments) {
     StringWriter output = new StringWriter();
     PrintWriter writer = new PrintWriter(output, true);
     String[] words =
@@ -21,7 +21,7 @@ record CommandResult(int exitCode, String output) {
   }
 
   /** Returns the output of a command that must have this exit code. */
-  String expect(int code) {
+  public String expect(int code) {
     assertThat(exitCode).as(output).isEqualTo(code);
     return output;
   }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that each unedited starter passes {@code verify}, {@code test} and {@code explore}. */
+/** Tests that each unedited starter passes {@code verify}, {@code test} and {@code explore}, with the limit on the downtime that its next steps give. */
 @Tag(TestLevel.SWEEPS)
 class StrictStartersTest {
   private static final String ADDRESS = " --address 192.0.2.10/24";
@@ -116,8 +116,9 @@ class StrictStartersTest {
     CommandResult.run("cluster verify --strict", file).expect(0);
     assertThat(CommandResult.run("test --strict", folder).expect(0))
         .containsPattern("[34] scenarios passed");
+    String nextStep = findAll("drover (explore --strict --max-downtime \\S+)", output).get(0);
     CommandResult.run(
-            "explore --strict --threads 1 --time-limit 1h",
+            nextStep + " --threads 1 --time-limit 1h",
             file,
             "--output-dir",
             folder.resolve("violations"))

@@ -47,6 +47,9 @@ public final class SimulatedRequests {
   /** The services whose checks fail although they run. */
   public final Set<String> refusingServices = new HashSet<>();
 
+  /** Likewise, single checks, as {@code SERVICE CHECK}. */
+  public final Set<String> refusedChecks = new HashSet<>();
+
   /** The names of the checks of this node that fail. */
   public final Set<String> failingNodeChecks = new HashSet<>();
 
@@ -124,6 +127,7 @@ public final class SimulatedRequests {
       boolean answers =
           !isRefusing
               && !refusingServices.contains(service)
+              && !refusedChecks.contains(service + " " + checkNameOf(call))
               && services.state(service) != SimulatedServices.State.BROKEN;
       return ResourceAgent.completeWithoutRunning(
           answers

@@ -68,13 +68,13 @@ class SuspiciousRuleFinderTest {
         "5-act ~ $c : ColocationPair() ~ $c.withInfluence(true).withPull(Score.ZERO) ~ 6:17 `Colocation` ~ move the rule to `4-place`, the last stage that can conclude `Colocation`",
         "3-score ~ Resource($r : id) Node($n : id) not Ban(resource == $r) ~ Ban($r, $n, \"x\") ~ 6:21 `Ban` ~ conclude a different fact",
         "3-score ~ Resource($r : id) Node($n : id) not Ban(resource == \"web\") ~ Ban($r, $n, \"x\") ~ ~",
-        "3-score ~ Resource($r : id) ~ Stickiness($r, 7) ~ 6:21 `Stickiness` ~ add a condition that excludes the other rule",
+        "3-score ~ Resource($r : id) ~ Stickiness($r, 7) ~ 6:21 `Stickiness` ~ add a condition that excludes the other rule, or end this line with `// competes on purpose`",
         "3-score ~ Resource($r : id, !has(\"resource-stickiness\"), !isClone()) ~ StickinessOnNode($r, \"n\", Score.ZERO) ~ ~",
         "7-execute ~ Node($n : id) ~ ExecutionLimit(ExecutionLimitKind.ACTIONS, 5) ~ ~",
-        "7-execute ~ Node($n : id) ~ QuorumLossGracePeriod($n, 5000) ~ 6:21 `QuorumLossGracePeriod` ~ add a condition that excludes the other rule",
-        "3-score ~ $c : ColocationPair(id == \"x\") ~ $c.withInfluence(true).withPull(Score.ZERO) ~ 6:17 `Colocation` ~ add a condition that excludes the other rule",
+        "7-execute ~ Node($n : id) ~ QuorumLossGracePeriod($n, 5000) ~ 6:21 `QuorumLossGracePeriod` ~ add a condition that excludes the other rule, or end this line with `// competes on purpose`",
+        "3-score ~ $c : ColocationPair(id == \"x\") ~ $c.withInfluence(true).withPull(Score.ZERO) ~ 6:17 `Colocation` ~ add a condition that excludes the other rule, or end this line with `// competes on purpose`",
         "3-score ~ ColocationPair($a : primary, $b : dependent) ~ Colocation(\"x\" + $a, $a, null, $b, null, \"rack\", Score.INFINITY, true) ~ ~",
-        "4-place ~ ClusterOption(name == \"batch-limit\", value == \"7\") ~ PlacementStrategy(true, true, true) ~ 6:21 `PlacementStrategy` ~ add a condition that excludes the other rule",
+        "4-place ~ ClusterOption(name == \"batch-limit\", value == \"7\") ~ PlacementStrategy(true, true, true) ~ 6:21 `PlacementStrategy` ~ add a condition that excludes the other rule, or end this line with `// competes on purpose`",
       })
   void findsMistakeAndAcceptsRightRule(
       String stage, String when, String conclusion, String place, String suggestion) {
@@ -112,6 +112,16 @@ class SuspiciousRuleFinderTest {
     assertEquals(
         problem == null ? List.of() : List.of(problem),
         find(stage, rule).stream().map(RuleProblem::found).distinct().toList());
+  }
+
+  @Test
+  void commentAcceptsThatARuleCompetes() {
+    String delay = "  insertLogical(new FencingDelay($n, 600));";
+
+    assertEquals(2, find("2-fence", RuleFolderWriter.ruleText("Own", "Fence($n : node)", delay)).size());
+    assertEquals(
+        List.of(),
+        find("2-fence", RuleFolderWriter.ruleText("Own", "Fence($n : node)", delay + " // competes on purpose")));
   }
 
   @Test

@@ -67,6 +67,12 @@ final class DaemonTrial implements AutoCloseable {
   private final Map<String, List<State>> lastStates = new HashMap<>();
   private final Set<String> disturbed = new TreeSet<>();
   private final Set<String> nodesWithoutBlocks = new TreeSet<>();
+  private final Set<String> nodesWithoutNetwork = new TreeSet<>();
+
+  /** The checks that are further behind than they allow, as {@code NODE SERVICE}. */
+  private final Set<String> farBehind = new TreeSet<>();
+
+  private final Map<String, Duration> downtimes = new HashMap<>();
   private long lastChangeMillis;
 
   DaemonTrial(Setup setup, List<String> serviceNames, Consumer<String> trace) {
@@ -91,6 +97,7 @@ final class DaemonTrial implements AutoCloseable {
     observe();
     disturbed.clear();
     cluster.time.every(INTERVAL, this::observe);
+    cluster.time.every(INTERVAL, this::askAsClient);
     faults.forEach(this::inject);
     cluster.time.runUntil(() -> !isMonitorAwaited(), REACTION_TIME.multipliedBy(2));
     boolean failsCheck =
@@ -100,8 +107,28 @@ final class DaemonTrial implements AutoCloseable {
     assertTrue(cluster.time.runUntil(this::isQuiet, LIMIT), "the daemons do not come to rest");
     Map<String, Set<String>> servingNodes = new TreeMap<>();
     services.forEach((service, primitives) -> servingNodes.put(service, servingNodes(primitives)));
+    servingNodes.values().forEach(names -> names.removeAll(nodesWithoutNetwork));
     return new FaultOutcome(
         servingNodes, disturbed, new TreeSet<>(cluster.powerSwitch.fencedNodes));
+  }
+
+  /** Returns for how long a client has found a service on no machine. */
+  Duration downtimeOf(String service) {
+    return downtimes.getOrDefault(service, Duration.ZERO);
+  }
+
+  private void askAsClient() {
+    services.forEach(
+        (service, primitives) -> {
+          boolean isServed =
+              servingNodes(primitives).stream()
+                  .anyMatch(
+                      node ->
+                          !nodesWithoutNetwork.contains(node)
+                              && primitives.stream()
+                                  .noneMatch(each -> farBehind.contains(node + " " + each)));
+          downtimes.merge(service, isServed ? Duration.ZERO : INTERVAL, Duration::plus);
+        });
   }
 
   /** A check may fail long after its fault, while the service still counts as available. */
@@ -145,7 +172,7 @@ final class DaemonTrial implements AutoCloseable {
     services.forEach(
         (service, primitives) -> {
           List<State> states = new ArrayList<>();
-          nodes.forEach(node -> primitives.forEach(each -> states.add(stateOf(node, each))));
+          nodes.forEach(node -> primitives.forEach(each -> states.add(reachableState(node, each))));
           if (!states.equals(lastStates.put(service, states))) {
             disturbed.add(service);
             if (primitives.stream().noneMatch(this::restartsWithoutPause)) {
@@ -153,6 +180,10 @@ final class DaemonTrial implements AutoCloseable {
             }
           }
         });
+  }
+
+  private State reachableState(SimulatedMachine node, String primitive) {
+    return nodesWithoutNetwork.contains(node.name) ? State.STOPPED : stateOf(node, primitive);
   }
 
   /** Returns the true state of a primitive. The checks of a node exist only inside its daemon. */
@@ -170,11 +201,10 @@ final class DaemonTrial implements AutoCloseable {
   /** A check that fails everywhere restarts its service for ever, once in each startup time. */
   private boolean restartsWithoutPause(String primitive) {
     if (!nodes.stream()
-        .allMatch(node -> node.services.requests.refusingServices.contains(primitive))) {
+        .allMatch(node -> refusesCheck(node, primitive))) {
       return false;
     }
-    ResourceConfig resource = file.configuration().findResource(primitive).orElseThrow();
-    return CheckConfig.in(SettingSet.combine(resource.meta())).stream()
+    return checksOf(primitive)
         .anyMatch(check -> check.startup().toMillis() < QUIET_MILLIS);
   }
 
@@ -189,8 +219,18 @@ final class DaemonTrial implements AutoCloseable {
     State wanted = file.maxPromoted(primitive) > 0 ? State.PROMOTED : State.STARTED;
     return stateOf(node, primitive) == wanted
         && !(nodesWithoutBlocks.contains(node.name) && file.chainServices().contains(primitive))
-        && !node.services.requests.refusingServices.contains(primitive)
+        && !refusesCheck(node, primitive)
         && !node.services.requests.stalledHeights.containsKey(primitive);
+  }
+
+  private static boolean refusesCheck(SimulatedMachine node, String primitive) {
+    return node.services.requests.refusedChecks.stream()
+        .anyMatch(check -> check.startsWith(primitive + " "));
+  }
+
+  private Stream<CheckConfig> checksOf(String primitive) {
+    return file.configuration().findResource(primitive).stream()
+        .flatMap(resource -> CheckConfig.in(SettingSet.combine(resource.meta())).stream());
   }
 
   private void inject(Fault fault) {
@@ -222,7 +262,13 @@ final class DaemonTrial implements AutoCloseable {
       nodes.stream()
           .filter(node -> result.node() == null || node.name.equals(result.node()))
           .forEach(node -> letRise(node, result));
+      // The other nodes have their lead from the beginning.
+      if (result.node() != null
+          && checksOf(result.resource()).anyMatch(check -> check.maxBehind().isPresent())) {
+        farBehind.add(result.node() + " " + result.resource());
+      }
     } else if (event instanceof ScenarioEvent.NetworkSplits split) {
+      nodesWithoutNetwork.addAll(split.withoutReach());
       split.withoutReach().forEach(node -> begin(Step.Kind.ISOLATE, node, ""));
       split
           .partitions()
@@ -311,6 +357,14 @@ final class DaemonTrial implements AutoCloseable {
       nodesWithoutBlocks.add(lags.node());
     }
     Duration lag = lags.lag() == null ? Duration.ofDays(1) : lags.lag();
+    for (String service : file.chainServices()) {
+      if (checksOf(service)
+          .filter(CheckConfig::readsBlockTime)
+          .flatMap(check -> check.maxBehind().stream())
+          .anyMatch(limit -> lag.toMillis() > limit)) {
+        farBehind.add(lags.node() + " " + service);
+      }
+    }
     begin(Step.Kind.LAG, lags.node(), Long.toString(lag.dividedBy(SimulatedChain.BLOCK_TIME)));
   }
 
@@ -318,7 +372,7 @@ final class DaemonTrial implements AutoCloseable {
     if (result.fails() && file.isNodeCheck(result.resource())) {
       requests.failingNodeChecks.add(result.check());
     } else if (result.fails()) {
-      requests.refusingServices.add(result.resource());
+      requests.refusedChecks.add(result.resource() + " " + result.check());
     } else {
       requests.stalledHeights.put(result.resource(), requests.height.getAsLong());
     }

@@ -3,6 +3,10 @@ package dev.drover.daemon.simulation.days;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.scheduler.IdlePeriodScheduler;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.io.IOException;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.Setup;
@@ -13,7 +17,7 @@ import dev.drover.levels.TestLevel;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.status.ClusterState;
 import dev.drover.policy.Sweeps;
-import dev.drover.simulator.exploration.Effect;
+import dev.drover.simulator.exploration.DecisionCache;
 import dev.drover.simulator.exploration.Exploration;
 import dev.drover.simulator.exploration.Explorer;
 import dev.drover.simulator.exploration.Fault;
@@ -42,21 +46,27 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Compares the table of {@code drover explore} with real daemons in the simulated cluster, for each
- * shipped file and topology: where each service ends up, which ones are disturbed, and who is
- * fenced. {@code -Ddrover.rows=REGEX} selects faults by {@code CLUSTER TOPOLOGY: FAULT}, and {@code
- * -Ddrover.trace} prints the logs of the daemons.
+ * Compares the table of {@code drover explore} with timelines and with real daemons in the simulated
+ * cluster, for each starter, shipped file and topology: where each service ends up, which ones are
+ * disturbed, who is fenced, and how long each is down. {@link RowComparison} states the tolerances.
+ *
+ * <p>{@code -Ddrover.rows=REGEX} selects faults by {@code CLUSTER TOPOLOGY: FAULT}, and {@code
+ * -Ddrover.trace} prints the logs of the daemons and each downtime.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag(TestLevel.SWEEPS)
 class ExploreMatchesDaemonsTest {
-  private static final Consumer<String> TRACE =
-      Boolean.getBoolean("drover.trace") ? System.out::println : line -> {};
-
   /** The faults that each build tries. Each begins its rows, with the faults that it reveals. */
   private static final String SAMPLE =
       String.join(
           "|",
+          "starter-icon pair: (node1 loses its network|check block of validator fails on node1)",
+          "starter-cometbft pair: validator dies on node1",
+          "starter-ethereum pair: node1 loses its network",
+          "starter-postgresql pair: node1 loses power",
+          "starter-proxy pair: check up of haproxy fails on node1",
+          "starter-unfenced-proxy pair: node1 loses its network",
+          "starter-service pair: node1 enters standby",
           "validator-pair pair: (pcmk1 loses|pcmk1 stops|the network|peerservice dies).*",
           "validator-pair witness: (the network cuts off pcmk1|q loses power)",
           "role-commands three-members: pcmk1 enters standby",
@@ -94,10 +104,7 @@ class ExploreMatchesDaemonsTest {
   @MethodSource("clusters")
   void eachRowAgreesWithTheDaemons(ShippedCluster cluster, Topology topology)
       throws InputException {
-    Setup setup = topology.setup(withShorterTimeouts(cluster.file()));
-    String prefix = prefix(cluster, topology);
-    Exploration exploration =
-        explore(setup.file(), topology, fault -> SELECTED.matcher(prefix + fault.name()).matches());
+    Exploration exploration = assertAgreement(cluster.file(), topology, prefix(cluster, topology));
     if (cluster == ShippedCluster.FAILOVER_RESERVE) {
       // That policy leaves a service stopped, to keep a node free.
       assertThat(exploration.result()).isEqualTo(Exploration.Result.INCOMPLETE);
@@ -108,7 +115,43 @@ class ExploreMatchesDaemonsTest {
     } else {
       assertThat(exploration.result()).isEqualTo(Exploration.Result.PASSED);
     }
-    assertAgreement(setup, exploration);
+  }
+
+  static Stream<StarterFile> starters() {
+    return Stream.of(StarterFile.values()).filter(starter -> maySelect(prefix(starter)));
+  }
+
+  private static String prefix(StarterFile starter) {
+    return "starter-" + Step.word(starter) + " pair: ";
+  }
+
+  @ParameterizedTest
+  @MethodSource("starters")
+  void eachRowOfAStarterAgreesWithTheDaemons(StarterFile starter, @TempDir Path folder)
+      throws IOException, InputException {
+    Exploration exploration = assertAgreement(starter.writeTo(folder), Topology.PAIR, prefix(starter));
+
+    assertThat(exploration.result()).isEqualTo(Exploration.Result.PASSED);
+  }
+
+  @Test
+  void addressOfAPairWithoutFencingIsDownOnceItsMachineIsLost() throws InputException {
+    GivenFile file =
+        ShippedCluster.README
+            .file()
+            .withText(
+                """
+                cluster: unfenced
+                nodes: [node1, node2]
+                options: {fencing-enabled: false}
+                resources:
+                  - {primitive: address, agent: "ocf:heartbeat:IPaddr2", parameters: {ip: 192.0.2.10}, operations: {monitor: 10s}}
+                """);
+    Exploration exploration =
+        assertAgreement(file, Topology.PAIR, fault -> fault.name().startsWith("node1 loses") || isSelected("unfenced-address pair: ", fault));
+
+    assertThat(exploration.outages().lasting().get(0).faults())
+        .containsExactly("node1 loses power", "node1 loses its network");
   }
 
   /** An operation that hangs for a day would take the daemons too long, even in virtual time. */
@@ -125,64 +168,47 @@ class ExploreMatchesDaemonsTest {
     Set<Fault.Kind> losses =
         Set.of(Fault.Kind.POWER_LOSS, Fault.Kind.DAEMON_LOSS, Fault.Kind.SPLIT);
     Exploration exploration =
-        explore(unfenced, Topology.PAIR, fault -> losses.contains(fault.kind()));
+        assertAgreement(unfenced, Topology.PAIR, fault -> losses.contains(fault.kind()));
+
     assertThat(exploration.result()).isEqualTo(Exploration.Result.PASSED);
-    assertAgreement(Topology.PAIR.setup(unfenced), exploration);
   }
 
-  private static void assertAgreement(Setup setup, Exploration exploration) {
-    assertThat(exploration.table().rows()).isNotEmpty();
-    // The outcomes of a fencing race have a row each, and the daemons may have any of them.
-    Map<List<Fault>, List<Row>> predictions = new LinkedHashMap<>();
-    for (Row row : exploration.table().rows()) {
-      row.sequences().stream()
-          .limit(Sweeps.IS_EXHAUSTIVE ? Long.MAX_VALUE : 1)
-          .map(
-              each ->
-                  each.faults().stream().filter(fault -> fault.kind() != Fault.Kind.FENCING_RACE))
-          .forEach(
-              faults ->
-                  predictions
-                      .computeIfAbsent(faults.toList(), first -> new ArrayList<>())
-                      .add(row));
-    }
-    List<String> disagreements = new ArrayList<>();
-    predictions.forEach(
-        (faults, rows) ->
-            compare(setup, exploration.table().services(), faults, rows)
-                .ifPresent(disagreements::add));
-    assertTrue(disagreements.isEmpty(), () -> String.join("\n", disagreements));
+  private static boolean isSelected(String prefix, Fault fault) {
+    return SELECTED.matcher(prefix + fault.name()).matches();
   }
 
-  private static Exploration explore(GivenFile file, Topology topology, Predicate<Fault> isSelected)
+  private static Exploration assertAgreement(GivenFile file, Topology topology, String prefix)
       throws InputException {
+    return assertAgreement(file, topology, fault -> isSelected(prefix, fault));
+  }
+
+  private static Exploration assertAgreement(
+      GivenFile given, Topology topology, Predicate<Fault> isSelected) throws InputException {
+    Setup setup = topology.setup(withShorterTimeouts(given));
+    GivenFile file = setup.file();
     ClusterState read = ClusterFileReader.read(file.text(), file.path());
     ClusterState state =
         new ClusterState(
             StatedWitnesses.state(read.configuration(), topology.witnesses), read.status());
-    TransitionPlanner planner = file.scheduler()::decideWithAgentCalls;
-    return Explorer.explore(
-        planner,
-        StartingPoint.of("shipped", state, ScenarioReader.DEFAULT_START_TIME, planner),
-        new Explorer.Limits(1, 10_000, Duration.ofHours(1), 1),
-        (faults, done, total, findings) -> {},
-        isSelected);
-  }
+    // As in the command, each thread has its own.
+    ThreadLocal<IdlePeriodScheduler> schedulers =
+        ThreadLocal.withInitial(() -> new IdlePeriodScheduler(file.scheduler()));
+    TransitionPlanner planner = (cluster, now) -> schedulers.get().decideWithAgentCalls(cluster, now);
+    StartingPoint start =
+        StartingPoint.of("shipped", state, ScenarioReader.DEFAULT_START_TIME, planner);
+    Exploration exploration =
+        Explorer.explore(
+            planner,
+            start,
+            new Explorer.Limits(1, 10_000, Duration.ofHours(1), 1),
+            (faults, done, total, findings) -> {},
+            isSelected);
 
-  private static Optional<String> compare(
-      Setup setup, List<String> services, List<Fault> faults, List<Row> rows) {
-    List<FaultOutcome> predicted = rows.stream().map(FaultOutcome::of).toList();
-    Duration downtime =
-        Collections.max(
-            rows.stream().flatMap(row -> row.effects().stream()).map(Effect::downtime).toList());
-
-    try (DaemonTrial trial = new DaemonTrial(setup, services, TRACE)) {
-      FaultOutcome actual = trial.run(faults, downtime);
-      return predicted.contains(actual)
-          ? Optional.empty()
-          : Optional.of(
-              "%s%n  explore: %s%n  daemons: %s"
-                  .formatted(faults.stream().map(Fault::description).toList(), predicted, actual));
-    }
+    assertThat(exploration.table().rows()).isNotEmpty();
+    List<String> disagreements =
+        new RowComparison(setup, new DecisionCache(planner, read.configuration()), start.scenario(), exploration.table())
+            .findDisagreements();
+    assertTrue(disagreements.isEmpty(), () -> String.join("\n", disagreements));
+    return exploration;
   }
 }

@@ -16,12 +16,15 @@ import java.util.TreeSet;
  */
 record FaultOutcome(
     Map<String, Set<String>> servingNodes, Set<String> disturbed, Set<String> fenced) {
-  static FaultOutcome of(FaultTable.Row row) {
+  /** Returns the prediction of a row, without the copies on nodes that no client reaches. */
+  static FaultOutcome of(FaultTable.Row row, List<String> nodesWithoutNetwork) {
     Map<String, Set<String>> servingNodes = new TreeMap<>();
     Set<String> disturbed = new TreeSet<>();
     for (Effect effect : row.effects()) {
-      boolean isServing = effect.kind() != Effect.Kind.KEEPS_FAILING;
-      servingNodes.put(effect.service(), new TreeSet<>(isServing ? effect.nodes() : List.of()));
+      boolean isServing = effect.kind() != Effect.Kind.KEEPS_FAILING && effect.kind() != Effect.Kind.BLOCKED;
+      Set<String> nodes = new TreeSet<>(isServing ? effect.nodes() : List.of());
+      nodesWithoutNetwork.forEach(nodes::remove);
+      servingNodes.put(effect.service(), nodes);
       if (effect.isChange() && effect.kind() != Effect.Kind.IMPAIRED) {
         disturbed.add(effect.service());
       }
