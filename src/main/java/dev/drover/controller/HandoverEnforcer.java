@@ -1,6 +1,5 @@
 package dev.drover.controller;
 
-import dev.drover.model.status.ClusterState;
 import dev.drover.controller.gate.BlockReports;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.gate.SignerRecords;
@@ -12,6 +11,7 @@ import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterMemory;
+import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.OperationResult;

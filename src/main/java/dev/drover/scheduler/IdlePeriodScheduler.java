@@ -1,10 +1,9 @@
 package dev.drover.scheduler;
 
-import dev.drover.model.plan.Action;
-import java.util.Objects;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SignerConfig;
 import dev.drover.model.config.TimeSettings;
+import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.HandoverWait;
@@ -19,12 +18,14 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Decides for a simulation, without running the rules for each minute or block of a period in which nothing else changes.
+ * Decides for a simulation, without running the rules for each minute or block of a period in which
+ * nothing else changes.
  *
  * <p>The built-in rules compare the time with deadlines, and a deadline passes only once. If they
  * decide the same about a state at both ends of a period, they therefore do so in between. The
@@ -40,7 +41,8 @@ public final class IdlePeriodScheduler {
   private static final int MAX_PERIODS = 8;
 
   /** What is needed of a configuration for each decision. */
-  private record Settings(Configuration configuration, TimeSettings times, List<SignerConfig> signers) {
+  private record Settings(
+      Configuration configuration, TimeSettings times, List<SignerConfig> signers) {
     static Settings of(Configuration configuration) {
       return new Settings(
           configuration, TimeSettings.of(configuration), SignerConfig.in(configuration));
@@ -56,7 +58,8 @@ public final class IdlePeriodScheduler {
   }
 
   /** Returns the same as {@link Scheduler#decideWithAgentCalls(ClusterState, Instant)}. */
-  @SuppressWarnings("ReferenceEquality") // comparing the contents would cost as much as reading them
+  @SuppressWarnings(
+      "ReferenceEquality") // comparing the contents would cost as much as reading them
   public ExecutableDecision decideWithAgentCalls(ClusterState state, Instant now) {
     if (state.configuration() != settings.configuration) {
       settings = Settings.of(state.configuration());

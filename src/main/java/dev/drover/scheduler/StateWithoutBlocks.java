@@ -78,19 +78,7 @@ record StateWithoutBlocks(ClusterState rest, List<Block> blocks) {
   private static NodeState withoutBlock(NodeState node) {
     Map<String, String> attributes = new HashMap<>(node.attributes());
     attributes.replace(CheckConfig.BLOCK_TIME, "");
-    return new NodeState(
-        node.id(),
-        node.name(),
-        node.remote(),
-        node.membershipStatus(),
-        node.daemonStatus(),
-        node.join(),
-        node.expected(),
-        node.flags(),
-        attributes,
-        node.utilization(),
-        node.history(),
-        node.privateAttributes());
+    return node.withAttributes(attributes);
   }
 
   /** No built-in rule reads the remembered attributes, among which is each node's last block. */

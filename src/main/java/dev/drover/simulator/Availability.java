@@ -1,6 +1,5 @@
 package dev.drover.simulator;
 
-import java.util.stream.Stream;
 import dev.drover.model.Role;
 import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.cluster.DetectionDelay;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

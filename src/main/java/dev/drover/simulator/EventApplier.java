@@ -1,6 +1,5 @@
 package dev.drover.simulator;
 
-import dev.drover.simulator.cluster.NetworkFaults;
 import dev.drover.controller.EventLine;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.RequestedFencing;
@@ -19,6 +18,7 @@ import dev.drover.protocol.NameCheck;
 import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.cluster.DetectionDelay;
 import dev.drover.simulator.cluster.InjectedFaults;
+import dev.drover.simulator.cluster.NetworkFaults;
 import dev.drover.simulator.cluster.Partition;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.cluster.SimulatedHandovers;

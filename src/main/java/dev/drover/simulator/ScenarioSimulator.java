@@ -1,6 +1,5 @@
 package dev.drover.simulator;
 
-import dev.drover.simulator.cluster.NetworkFaults;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.RecordedResourceNames;
 import dev.drover.model.NodeKind;
@@ -17,6 +16,7 @@ import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.StepReport.ExpectationResult;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.MachineSnapshot;
+import dev.drover.simulator.cluster.NetworkFaults;
 import dev.drover.simulator.cluster.PairObstacle;
 import dev.drover.simulator.cluster.Partition;
 import dev.drover.simulator.cluster.PerformedAction;

@@ -81,7 +81,9 @@ final class TimingChecks {
     return origin.map(time -> Duration.between(time, timeOf(action)));
   }
 
-  /** Returns when an action began. A fencing counts from the switching of power, after its delay. */
+  /**
+   * Returns when an action began. A fencing counts from the switching of power, after its delay.
+   */
   private Instant timeOf(PerformedAction action) {
     return step.trace().fencings().stream()
         .filter(fencing -> fencing.started().action().equals(action.action()))

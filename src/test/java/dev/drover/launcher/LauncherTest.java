@@ -140,7 +140,8 @@ class LauncherTest {
   }
 
   @Test
-  void severalFaultsAreExploredWithTheOptimizingCompilerAndASmallYoungGeneration() throws Exception {
+  void severalFaultsAreExploredWithTheOptimizingCompilerAndASmallYoungGeneration()
+      throws Exception {
     start("explore", "--faults", "1", "a.yaml");
     assertThat(lastCall()).contains("TieredStopAtLevel");
     start("explore", "--faults", "2", "a.yaml");

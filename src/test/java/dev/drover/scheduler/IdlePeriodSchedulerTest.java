@@ -3,33 +3,33 @@ package dev.drover.scheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.drover.model.plan.Decision.ExecutableDecision;
-import dev.drover.simulator.reader.ScenarioReader;
-import dev.drover.policy.Sweeps;
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import java.nio.file.Files;
-import java.io.IOException;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.status.ClusterState;
+import dev.drover.policy.Sweeps;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.exploration.StartingPoint;
+import dev.drover.simulator.reader.ScenarioReader;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.state.StatusDraft;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the decisions of idle periods with those that the rules make each time. */
 class IdlePeriodSchedulerTest {
@@ -142,7 +142,8 @@ class IdlePeriodSchedulerTest {
   @ParameterizedTest
   @MethodSource("scenariosOfSigners")
   void decidesAboutEachBlockAsTheRulesDo(Path file) throws IOException, InputException {
-    Scenario scenario = ScenarioReader.read(Files.readString(file), file.toString(), file.getParent());
+    Scenario scenario =
+        ScenarioReader.read(Files.readString(file), file.toString(), file.getParent());
 
     assertThat(ScenarioSimulator.run(this::decideAndCompare, scenario)).allMatch(StepReport::holds);
   }
@@ -164,10 +165,15 @@ class IdlePeriodSchedulerTest {
   @Test
   void newBlocksNeedNoDecision() throws IOException, InputException {
     StepReport step = settle(Files.readString(Path.of("scenarios/validator-pair/cluster.yaml")));
-    TransitionGraph first = periods.decideWithAgentCalls(step.views().get(0).state(), step.endTime()).decision().transition();
+    TransitionGraph first =
+        periods
+            .decideWithAgentCalls(step.views().get(0).state(), step.endTime())
+            .decision()
+            .transition();
     Instant later = step.endTime().plusSeconds(2);
 
-    assertThat(decideAndCompare(withBlock(step, "pcmk1", later), later).decision().transition()).isSameAs(first);
+    assertThat(decideAndCompare(withBlock(step, "pcmk1", later), later).decision().transition())
+        .isSameAs(first);
   }
 
   @Test
@@ -177,8 +183,14 @@ class IdlePeriodSchedulerTest {
             CLUSTER
                 + "constraints: [{locate: web, score: -INFINITY, where: {attribute: block-time, is: 5000}}]");
 
-    assertThat(planAt(withBlock(step, "a", Instant.ofEpochSecond(4)), step.endTime()).executedActions()).isEmpty();
-    assertThat(planAt(withBlock(step, "a", Instant.ofEpochSecond(5)), step.endTime()).executedActions()).isNotEmpty();
+    assertThat(
+            planAt(withBlock(step, "a", Instant.ofEpochSecond(4)), step.endTime())
+                .executedActions())
+        .isEmpty();
+    assertThat(
+            planAt(withBlock(step, "a", Instant.ofEpochSecond(5)), step.endTime())
+                .executedActions())
+        .isNotEmpty();
   }
 
   private static ClusterState withBlock(StepReport step, String node, Instant block) {

@@ -166,12 +166,16 @@ public final class ExploreCommand implements Callable<Integer>, Watchable {
     Exploration exploration;
     long startNanos = System.nanoTime();
     try (ExplorationProgress progress =
-        new ExplorationProgress(err, limits, () -> Duration.ofNanos(System.nanoTime() - startNanos))) {
-      exploration = Explorer.explore(cluster.planner(), cluster.start(), limits, progress).withMaxDowntime(downtimeLimit);
+        new ExplorationProgress(
+            err, limits, () -> Duration.ofNanos(System.nanoTime() - startNanos))) {
+      exploration =
+          Explorer.explore(cluster.planner(), cluster.start(), limits, progress)
+              .withMaxDowntime(downtimeLimit);
     }
     print(new FindingFiles(outputFolder, cluster, rulesFolder, err).save(exploration));
     boolean isEnough = !isStrict || exploration.coverage().isComplete();
-    return ExitCode.ofCheck(exploration.findings().isEmpty() && isEnough && !exploration.outages().exceedsLimit());
+    return ExitCode.ofCheck(
+        exploration.findings().isEmpty() && isEnough && !exploration.outages().exceedsLimit());
   }
 
   private @Nullable Duration readMaxDowntime() {

@@ -19,7 +19,12 @@ record Starter(
     List<String> preparations,
     String maxDowntime) {
   /** Creates a starter in which no avoidable outage takes over ten minutes. */
-  Starter(String clusterTemplate, String featureTemplate, String service, TemplateValues values, List<String> preparations) {
+  Starter(
+      String clusterTemplate,
+      String featureTemplate,
+      String service,
+      TemplateValues values,
+      List<String> preparations) {
     this(clusterTemplate, featureTemplate, service, values, preparations, "10min");
   }
 }

@@ -140,7 +140,9 @@ abstract class StarterCommand implements Callable<Integer> {
   private List<String> nextSteps(Starter starter, StarterMachines machines) {
     List<String> steps = new ArrayList<>();
     steps.add("Test the file: drover test --strict " + quote(featureFile()));
-    steps.add("Try every fault: drover explore --strict --max-downtime %s %s".formatted(starter.maxDowntime(), quote(clusterFile())));
+    steps.add(
+        "Try every fault: drover explore --strict --max-downtime %s %s"
+            .formatted(starter.maxDowntime(), quote(clusterFile())));
     steps.add(
         "Unless the cluster exists, create it with `drover cluster init`"
             + (machines.isPair() ? " and its option `--reach`." : "."));

@@ -13,10 +13,12 @@ import java.util.stream.Stream;
  * Summarizes settings whose effect changes as time passes.
  *
  * @param hasDateConditions whether a setting or a location depends on the date or the time of day
- * @param readsBlockTime whether a setting or a constraint depends on the attribute {@code block-time}
+ * @param readsBlockTime whether a setting or a constraint depends on the attribute {@code
+ *     block-time}
  * @param failureTimeouts the failure timeouts of all resources
  */
-public record TimeSettings(boolean hasDateConditions, boolean readsBlockTime, Set<Duration> failureTimeouts) {
+public record TimeSettings(
+    boolean hasDateConditions, boolean readsBlockTime, Set<Duration> failureTimeouts) {
 
   public static TimeSettings of(Configuration configuration) {
     List<SettingSet> sets = settingSetsOf(configuration);

@@ -58,7 +58,8 @@ public record Decision(
 
   /** Returns a copy with another policy for carrying it out. */
   public Decision withExecutionPolicy(ExecutionPolicy other) {
-    return new Decision(assessment, placements, transition, other, scores, derivations, explanation, checks);
+    return new Decision(
+        assessment, placements, transition, other, scores, derivations, explanation, checks);
   }
 
   /**

@@ -1,10 +1,10 @@
 package dev.drover.model.plan;
 
-import java.util.Map;
 import dev.drover.model.Role;
 import dev.drover.model.fact.HandoverState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +36,8 @@ public record HandoverWait(
   public HandoverWait withBlockOf(Map<String, Long> blockTimes) {
     Long time = blockTimes.get(node);
     Instant newest = time == null ? null : Instant.ofEpochMilli(time);
-    return new HandoverWait(resource, node, role, margin, endedAt, newest, lastSigner, rebootedSigner);
+    return new HandoverWait(
+        resource, node, role, margin, endedAt, newest, lastSigner, rebootedSigner);
   }
 
   /** Returns the time after which the block must have been made; null if it is not known yet. */

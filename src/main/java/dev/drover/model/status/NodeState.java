@@ -76,6 +76,23 @@ public record NodeState(
         privateAttributes);
   }
 
+  /** Returns a copy with other transient attributes. */
+  public NodeState withAttributes(Map<String, String> newAttributes) {
+    return new NodeState(
+        id,
+        name,
+        remote,
+        membershipStatus,
+        daemonStatus,
+        join,
+        expected,
+        flags,
+        newAttributes,
+        utilization,
+        history,
+        privateAttributes);
+  }
+
   /** Returns a copy with another value of a flag. */
   public <T> NodeState withFlag(NodeFlag<T> flag, T value) {
     Map<String, String> newFlags = new LinkedHashMap<>(flags);

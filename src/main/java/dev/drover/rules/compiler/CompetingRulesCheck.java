@@ -104,7 +104,8 @@ final class CompetingRulesCheck {
                 conclusion,
                 "only one rule that sets this value; `%s` also does, and %s"
                     .formatted(other.name(), value.choice()),
-                "add a condition that excludes the other rule, or end this line with `%s`".formatted(ACCEPTANCE)));
+                "add a condition that excludes the other rule, or end this line with `%s`"
+                    .formatted(ACCEPTANCE)));
       }
     }
   }

@@ -10,7 +10,8 @@ import java.util.Objects;
  * @param endTime when it ends, unless something interrupts it
  * @param canSucceed whether it then succeeds
  */
-public record FencingAttempt(StartedAction started, Instant switchTime, Instant endTime, boolean canSucceed) {
+public record FencingAttempt(
+    StartedAction started, Instant switchTime, Instant endTime, boolean canSucceed) {
   public String target() {
     return Objects.requireNonNull(started.action().node());
   }

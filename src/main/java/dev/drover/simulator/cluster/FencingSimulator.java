@@ -53,7 +53,8 @@ final class FencingSimulator {
    * @param waited the delay that passes before the first device is asked
    * @param switchedAfter the time until the power is switched, or until that is first tried
    */
-  private record Outcome(Duration duration, Ending ending, Duration waited, Duration switchedAfter) {}
+  private record Outcome(
+      Duration duration, Ending ending, Duration waited, Duration switchedAfter) {}
 
   /**
    * A fencing that has not ended.
@@ -88,7 +89,14 @@ final class FencingSimulator {
     SimulatedTimer.Task end =
         world.timer().schedule(outcome.duration, () -> complete(assignment, outcome.ending));
     running.put(assignment, new RunningFencing(started, switchTime, end));
-    world.log().add(new FencingAttempt(started, machines.clock().plus(outcome.switchedAfter), end.time(), outcome.ending.succeeds()));
+    world
+        .log()
+        .add(
+            new FencingAttempt(
+                started,
+                machines.clock().plus(outcome.switchedAfter),
+                end.time(),
+                outcome.ending.succeeds()));
     world.log().actionStarted(started, outcome.duration);
   }
 
@@ -118,10 +126,16 @@ final class FencingSimulator {
     if (resets) {
       boolean isLevel = policy.watchdogFallbacks().contains(target);
       return new Outcome(
-          watchdog.duration(), isLevel ? Ending.BY_WATCHDOG_LEVEL : Ending.SUCCEEDED, Duration.ZERO, watchdog.duration());
+          watchdog.duration(),
+          isLevel ? Ending.BY_WATCHDOG_LEVEL : Ending.SUCCEEDED,
+          Duration.ZERO,
+          watchdog.duration());
     }
     return new Outcome(
-        SWITCH_DURATION, request.action().isFencing() ? Ending.FAILED : Ending.SUCCEEDED, Duration.ZERO, Duration.ZERO);
+        SWITCH_DURATION,
+        request.action().isFencing() ? Ending.FAILED : Ending.SUCCEEDED,
+        Duration.ZERO,
+        Duration.ZERO);
   }
 
   private Ending endingOf(FencingResult result) {

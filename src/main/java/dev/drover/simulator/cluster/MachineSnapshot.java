@@ -10,7 +10,8 @@ import java.util.Map;
  * @param answering the nodes whose daemon runs
  * @param withoutDaemon the nodes that have power, but no daemon
  * @param poweredOff the other nodes
- * @param network the members that can reach each other, if the network is split or a link is broken; otherwise empty
+ * @param network the members that can reach each other, if the network is split or a link is
+ *     broken; otherwise empty
  * @param services the role of each service on each machine
  */
 public record MachineSnapshot(

@@ -1,9 +1,9 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.model.task.Task;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutedAction;
 import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.task.Task;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;

@@ -203,10 +203,10 @@ public final class SimulatedCheckRunner {
   CheckReading read(CheckConfig check, String service, String node) {
     Answer answer = findAnswer(check, service, node).orElse(null);
     if (answer == null) {
-      return readHealthy(check, node);
+      return readHealthy(check, service, node);
     }
     if (answer.event.value() == null) {
-      return answer.event.fails() ? CheckReading.failed("no response") : readHealthy(check, node);
+      return answer.event.fails() ? CheckReading.failed("no response") : readHealthy(check, service, node);
     }
     CheckReading first = CheckReading.ofValue(check, answer.event.value());
     long seconds = Duration.between(answer.since, world.machines().clock()).toSeconds();
@@ -214,8 +214,9 @@ public final class SimulatedCheckRunner {
     return first.value() == null ? first : new CheckReading(null, first.value().add(rise));
   }
 
-  private CheckReading readHealthy(CheckConfig check, String node) {
-    if (!check.readsBlockTime()) {
+  private CheckReading readHealthy(CheckConfig check, String service, String node) {
+    // A service that has died reports no block, and its monitor notices the death.
+    if (!check.readsBlockTime() || !world.machines().machine(node).role(service).isActive()) {
       return CheckReading.PASSED;
     }
     Instant block = chainOf(check).newestBlockOf(node, world.machines().clock());

@@ -1,9 +1,9 @@
 package dev.drover.simulator.cluster;
 
-import java.util.Comparator;
 import dev.drover.model.Role;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -87,7 +87,8 @@ public final class SimulatedPair {
       splitLoser =
           members.stream()
               .max(
-                  Comparator.comparing((String member) -> !world.machines().machine(member).isAnswering())
+                  Comparator.comparing(
+                          (String member) -> !world.machines().machine(member).isAnswering())
                       .thenComparing(member -> !world.machines().hasReach(member))
                       .thenComparing(member -> !LostChanges.runsOwnService(state, member))
                       .thenComparing(Comparator.naturalOrder()))
@@ -276,7 +277,9 @@ public final class SimulatedPair {
   public Optional<PairObstacle> findWait() {
     // The wait of a member that has its network is the one that keeps services from their clients.
     return world.membership().partitions().stream()
-        .sorted(Comparator.comparing(each -> each.members().stream().noneMatch(world.machines()::hasReach)))
+        .sorted(
+            Comparator.comparing(
+                each -> each.members().stream().noneMatch(world.machines()::hasReach)))
         .flatMap(partition -> findWait(partition).stream())
         .findFirst();
   }

@@ -117,7 +117,8 @@ final class DowntimeCause {
       List<HandoverWait> waits =
           rounds.get(i).decision().executionPolicy().timedWaits().handovers();
       if (waits.stream().anyMatch(wait -> wait.endedAt() != null)) {
-        waiting.add(new OutagePeriod(rounds.get(i).time(), rounds.get(i + 1).time(), Duration.ZERO));
+        waiting.add(
+            new OutagePeriod(rounds.get(i).time(), rounds.get(i + 1).time(), Duration.ZERO));
       }
     }
     shares.add(
@@ -131,7 +132,9 @@ final class DowntimeCause {
     Instant start = steps.get(0).startTime();
     shares.add(
         new Share(
-            periods.stream().map(OutagePeriod::detectionDelay).reduce(Duration.ZERO, Duration::plus),
+            periods.stream()
+                .map(OutagePeriod::detectionDelay)
+                .reduce(Duration.ZERO, Duration::plus),
             "the cluster waits for the lost node to return",
             "shorten `node-timeout`, if your network never pauses for so long"));
     if (faults.faults().get(0).kind().concernsChecks()) {

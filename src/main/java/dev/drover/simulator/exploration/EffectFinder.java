@@ -1,10 +1,5 @@
 package dev.drover.simulator.exploration;
 
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-import dev.drover.simulator.OutagePeriod;
-import dev.drover.simulator.Availability;
-import dev.drover.simulator.ServingConditions;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.model.Role;
 import dev.drover.model.config.CheckConfig;
@@ -15,21 +10,23 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation;
+import dev.drover.simulator.Availability;
+import dev.drover.simulator.OutagePeriod;
+import dev.drover.simulator.ServingConditions;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.Violation;
-import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.cluster.SimulatedCheckRunner.ActiveCheck;
 import dev.drover.simulator.cluster.SimulatedMachines;
-import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import dev.drover.simulator.exploration.Effect.Kind;
-import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,7 +55,8 @@ public final class EffectFinder {
   /** The services in the end, on the machines that clients reach. */
   private final Map<String, Map<String, Role>> after;
 
-  EffectFinder(ResourceConfig service, List<StepReport> earlier, List<StepReport> steps, EndState end) {
+  EffectFinder(
+      ResourceConfig service, List<StepReport> earlier, List<StepReport> steps, EndState end) {
     this.end = end;
     this.service = service;
     this.steps = steps;
@@ -115,7 +113,13 @@ public final class EffectFinder {
     if (runsTwiceByMark()) {
       String reason =
           "both members run the service while they are apart, because it is marked as safe to run twice";
-      return new Effect(service.id(), Kind.RUNS_TWICE, servingNodes(last.servicesAfter()), OutagePeriod.total(findEndedOutages()), reason, null);
+      return new Effect(
+          service.id(),
+          Kind.RUNS_TWICE,
+          servingNodes(last.servicesAfter()),
+          OutagePeriod.total(findEndedOutages()),
+          reason,
+          null);
     }
     Optional<ResourceAssessment> blocked =
         last.views().stream()

@@ -3,10 +3,8 @@ package dev.drover.simulator.exploration;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
-import dev.drover.simulator.cluster.DetectionDelay;
 import dev.drover.simulator.cluster.PairObstacle;
 import dev.drover.simulator.cluster.SimulatedCheckRunner.ActiveCheck;
-import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

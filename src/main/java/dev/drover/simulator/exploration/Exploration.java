@@ -1,11 +1,11 @@
 package dev.drover.simulator.exploration;
 
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
-import java.time.Duration;
 import dev.drover.format.Prose;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of exploring a cluster.
@@ -44,7 +44,8 @@ public record Exploration(
   }
 
   public Exploration withFindings(List<Finding> newFindings) {
-    return new Exploration(name, table, newFindings, coverage, assumptions, startWarnings, maxDowntime);
+    return new Exploration(
+        name, table, newFindings, coverage, assumptions, startWarnings, maxDowntime);
   }
 
   public Exploration withMaxDowntime(@Nullable Duration limit) {

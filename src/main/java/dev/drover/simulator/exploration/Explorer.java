@@ -1,6 +1,5 @@
 package dev.drover.simulator.exploration;
 
-import java.util.function.Consumer;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
@@ -36,6 +35,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -199,7 +199,8 @@ public final class Explorer {
             explorer.hasReachedLimit,
             List.copyOf(explorer.gaps)),
         assumptions(startingPoint),
-        StartWarnings.of(stopped, settled.configuration()), null);
+        StartWarnings.of(stopped, settled.configuration()),
+        null);
   }
 
   private static List<String> assumptions(StartingPoint start) {

@@ -1,6 +1,5 @@
 package dev.drover.simulator.exploration;
 
-import java.util.LinkedHashMap;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.Grouping;
@@ -17,6 +16,7 @@ import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -197,7 +197,9 @@ public record FaultTable(List<String> services, List<Row> rows) {
         .forEach(
             outage ->
                 byService.merge(
-                    outage.service(), outage, (one, other) -> other.isLongerThan(one) ? other : one));
+                    outage.service(),
+                    outage,
+                    (one, other) -> other.isLongerThan(one) ? other : one));
     return List.copyOf(byService.values());
   }
 

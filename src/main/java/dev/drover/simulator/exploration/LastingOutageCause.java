@@ -1,12 +1,12 @@
 package dev.drover.simulator.exploration;
 
+import dev.drover.format.report.FailedOperation;
+import dev.drover.model.ResourceKind;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
-import dev.drover.model.ResourceKind;
 import dev.drover.model.config.SignerConfig;
 import dev.drover.model.plan.NodeAssessment;
-import dev.drover.format.report.FailedOperation;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.PairObstacle;
@@ -55,7 +55,9 @@ final class LastingOutageCause {
           "fencing fails too, so the lost node may still run its services",
           "make sure that the node is off, and run `drover stonith confirm`; a further fencing level makes this rarer");
     }
-    if (StalledHandover.find(service.id(), last).filter(StalledHandover::isChainHalted).isPresent()) {
+    if (StalledHandover.find(service.id(), last)
+        .filter(StalledHandover::isChainHalted)
+        .isPresent()) {
       return uncounted(
           "the chain is halted too, and another node may sign only after a new block",
           "wait for the chain; the signer then starts by itself");

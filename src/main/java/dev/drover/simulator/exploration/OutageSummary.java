@@ -66,8 +66,7 @@ public record OutageSummary(FaultTable table, @Nullable Duration limit) {
 
   private List<Group> group(Predicate<Outage> condition) {
     record Case(String fault, Outage outage) {}
-    record Shared(
-        List<String> faults, @Nullable Duration downtime, String cause, String remedy) {}
+    record Shared(List<String> faults, @Nullable Duration downtime, String cause, String remedy) {}
     List<Group> ofServices = new ArrayList<>();
     table.rows().stream()
         .flatMap(row -> row.outages().stream().map(outage -> new Case(row.title(), outage)))

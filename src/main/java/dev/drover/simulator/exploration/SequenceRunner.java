@@ -110,7 +110,12 @@ final class SequenceRunner {
       FaultTable.Entry entry =
           wait.isEmpty() && FaultTable.shows(faults, catalogue)
               ? FaultTable.Entry.of(
-                  faults, setup, reports, violations, EndState.of(simulator, faults, report), planner)
+                  faults,
+                  setup,
+                  reports,
+                  violations,
+                  EndState.of(simulator, faults, report),
+                  planner)
               : null;
       MachineSnapshot machines = simulator.machines();
       if (continues && violations.isEmpty()) {
@@ -217,7 +222,9 @@ final class SequenceRunner {
                 !actions(view.decision(), ignoresExpiry)
                     .equals(
                         actions(
-                            presentPlanner.plan(view.state(), step.endTime().plus(later)).decision(),
+                            presentPlanner
+                                .plan(view.state(), step.endTime().plus(later))
+                                .decision(),
                             ignoresExpiry)));
   }
 

@@ -1,7 +1,5 @@
 package dev.drover.simulator.fencing;
 
-import java.util.Collections;
-import org.jspecify.annotations.Nullable;
 import dev.drover.devices.FenceAgentAction;
 import dev.drover.devices.FencingDevice;
 import dev.drover.devices.FencingDeviceReader.ParsedDevice;
@@ -26,6 +24,7 @@ import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries out one fencing request in advance, in a time of its own. A scenario needs its duration

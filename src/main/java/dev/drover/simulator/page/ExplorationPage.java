@@ -1,6 +1,5 @@
 package dev.drover.simulator.page;
 
-import dev.drover.simulator.report.OutageReport;
 import dev.drover.format.PrintableText;
 import dev.drover.simulator.Violation;
 import dev.drover.simulator.exploration.Effect;
@@ -8,6 +7,7 @@ import dev.drover.simulator.exploration.Exploration;
 import dev.drover.simulator.exploration.FaultTable;
 import dev.drover.simulator.exploration.FaultTable.Row;
 import dev.drover.simulator.exploration.Finding;
+import dev.drover.simulator.report.OutageReport;
 import java.util.List;
 import java.util.Map;
 

@@ -343,7 +343,11 @@ final class ScenarioEventReader {
       return new ScenarioEvent.NetworkHeals();
     }
     MapReader splits =
-        MapReader.open(value, "the network", List.of("splits", "without-reach", "link-breaks"), problemCollector);
+        MapReader.open(
+            value,
+            "the network",
+            List.of("splits", "without-reach", "link-breaks"),
+            problemCollector);
     if (splits.hasKey("link-breaks")) {
       return readLink(splits);
     }
@@ -381,7 +385,8 @@ final class ScenarioEventReader {
     ends.forEach(end -> checkNodeOrWitness(end.value(), end.position()));
     List<String> names = ends.stream().map(YamlNode.Scalar::value).toList();
     if (network.hasKey("splits") || network.hasKey("without-reach")) {
-      problemCollector.add(value.position(), "link-breaks", "it in an event of its own, without a split");
+      problemCollector.add(
+          value.position(), "link-breaks", "it in an event of its own, without a split");
     }
     if (names.size() != 2 || names.get(0).equals(names.get(1))) {
       problemCollector.add(value.position(), String.join(", ", names), "two different nodes");

@@ -1,8 +1,5 @@
 package dev.drover.simulator.report;
 
-import java.util.stream.Stream;
-import java.time.Duration;
-import dev.drover.simulator.exploration.OutageSummary;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.simulator.Violation;
 import dev.drover.simulator.exploration.Effect;
@@ -10,8 +7,10 @@ import dev.drover.simulator.exploration.Exploration;
 import dev.drover.simulator.exploration.Fault;
 import dev.drover.simulator.exploration.FaultTable.Row;
 import dev.drover.simulator.exploration.Finding;
+import dev.drover.simulator.exploration.OutageSummary;
 import java.io.IOException;
-import java.util.Locale;
+import java.time.Duration;
+import java.util.stream.Stream;
 
 /** Writes the result of an exploration as JSON. */
 public final class ExplorationJson {
@@ -88,7 +87,9 @@ public final class ExplorationJson {
     json.writeText("service", effect.service());
     json.writeText("effect", effect.kind().label());
     json.writeTextList("nodes", effect.nodes());
-    if (effect.kind() == Effect.Kind.MOVES || effect.kind() == Effect.Kind.RESTARTS || !effect.downtime().isZero()) {
+    if (effect.kind() == Effect.Kind.MOVES
+        || effect.kind() == Effect.Kind.RESTARTS
+        || !effect.downtime().isZero()) {
       json.writeNumber("downtimeMs", effect.downtime().toMillis());
     }
     json.writeText("reason", effect.reason());

@@ -98,7 +98,8 @@ public final class ExplorationReport {
             .filter(Effect::isChange)
             .collect(
                 Collectors.groupingBy(
-                    effect -> cell(effect) + (row.harmed().contains(effect.service()) ? " (harmed)" : ""),
+                    effect ->
+                        cell(effect) + (row.harmed().contains(effect.service()) ? " (harmed)" : ""),
                     LinkedHashMap::new,
                     Collectors.mapping(Effect::service, Collectors.toList())));
     List<String> lines = new ArrayList<>();

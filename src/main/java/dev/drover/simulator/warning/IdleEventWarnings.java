@@ -58,7 +58,11 @@ final class IdleEventWarnings {
   private static boolean lacksFault(
       ScenarioEvent event, List<ScenarioEvent> earlier, Scenario scenario) {
     if (event instanceof ScenarioEvent.NetworkHeals) {
-      return earlier.stream().noneMatch(each -> each instanceof ScenarioEvent.NetworkSplits || each instanceof ScenarioEvent.LinkBreaks);
+      return earlier.stream()
+          .noneMatch(
+              each ->
+                  each instanceof ScenarioEvent.NetworkSplits
+                      || each instanceof ScenarioEvent.LinkBreaks);
     } else if (event instanceof AgentEvent.FencingDeviceRepaired
         || event instanceof AgentEvent.AgentRepaired) {
       return earlier.stream()

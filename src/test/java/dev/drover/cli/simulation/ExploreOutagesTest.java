@@ -33,7 +33,8 @@ class ExploreOutagesTest {
 
   private CommandResult explore(String cluster, String options) throws IOException {
     Path file = Files.writeString(folder.resolve("cluster.yaml"), cluster);
-    return CommandResult.run("explore --strict" + options, file, "--output-dir", folder.resolve("out"));
+    return CommandResult.run(
+        "explore --strict" + options, file, "--output-dir", folder.resolve("out"));
   }
 
   @Test
@@ -47,7 +48,8 @@ class ExploreOutagesTest {
             "  cause:  the stop of web on a hangs until its timeout, which takes 200 s\n",
             "  remedy: shorten that timeout",
             "No violation in")
-        .endsWith("A service stays down after 2 faults (unavoidably); the longest outage that ends takes 203 s.\n");
+        .endsWith(
+            "A service stays down after 2 faults (unavoidably); the longest outage that ends takes 203 s.\n");
   }
 
   @Test
@@ -57,7 +59,8 @@ class ExploreOutagesTest {
     assertThat(explore(SOUND, " --max-downtime 202s").expect(1))
         .contains("TOO LONG: web, 203 s")
         .endsWith("FAILED: the downtime exceeds 202 s after 1 fault.\n");
-    assertThat(explore(SOUND, " --max-downtime 202s --output-as=json").expect(1).replaceAll("\\s", ""))
+    assertThat(
+            explore(SOUND, " --max-downtime 202s --output-as=json").expect(1).replaceAll("\\s", ""))
         .contains(
             "\"result\":\"downtime-exceeded\"",
             "\"maxDowntimeMs\":202000",
@@ -106,7 +109,8 @@ class ExploreOutagesTest {
     String cluster = SOUND + "constraints: [{locate: web, on: b, score: -INFINITY}]";
 
     assertThat(explore(cluster, " --max-downtime 1h").expect(1))
-        .containsSubsequence("STAYS DOWN: web\n  after:  a loses power\n", "remedy: give it another node");
+        .containsSubsequence(
+            "STAYS DOWN: web\n  after:  a loses power\n", "remedy: give it another node");
   }
 
   @Test

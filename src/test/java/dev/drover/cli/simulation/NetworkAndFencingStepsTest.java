@@ -111,11 +111,18 @@ class NetworkAndFencingStepsTest {
 
   @Test
   void skippedDelayIsNotShown() throws IOException {
-    String cluster = "options: {priority-fencing-delay: 15s, priority-fencing-power-check: true}\n" + PAIR;
+    String cluster =
+        "options: {priority-fencing-delay: 15s, priority-fencing-power-check: true}\n" + PAIR;
 
-    assertThat(timeline(cluster, "When node 'a' loses power", "Then node 'a' was fenced within 1 second"))
+    assertThat(
+            timeline(
+                cluster, "When node 'a' loses power", "Then node 'a' was fenced within 1 second"))
         .doesNotContain("after a delay");
-    assertThat(timeline(cluster, "When node 'a' stops answering", "Then node 'a' was fenced after at least 15 seconds"))
+    assertThat(
+            timeline(
+                cluster,
+                "When node 'a' stops answering",
+                "Then node 'a' was fenced after at least 15 seconds"))
         .contains("after a delay of 15 s");
   }
 }

@@ -69,13 +69,13 @@ class PairsAndChecksTest {
         .contains(NO_FAILOVER, "moves to b, 1 s [1]");
     assertThat(run("explore --max-sequences=5", UNFENCED + "witnesses: []"))
         .startsWith("0\n")
-        .containsPattern("a loses power +stays down")
-        .containsPattern("the network splits +unaffected")
+        .containsPattern("a loses power +web: stays down")
+        .containsPattern("the network splits +no service is affected")
         .contains("[1] " + NO_FAILOVER)
         .doesNotContain("WARNING");
     assertThat(run("explore --max-sequences=3", UNFENCED + "witnesses: [q]"))
-        .containsPattern("a loses power +moves to b, 1 s\n")
-        .containsPattern("q loses power +unaffected")
+        .containsPattern("a loses power +web: moves to b, 1 s\n")
+        .containsPattern("q loses power +no service is affected")
         .doesNotContain(NO_FAILOVER);
   }
 
@@ -116,9 +116,9 @@ class PairsAndChecksTest {
     assertThat(run("explore", CHECKED))
         .startsWith("0\n")
         .containsPattern(
-            "check up of web fails on a +moves to b, \\d\\d s +moves to b, \\d s +mail\n")
-        .containsPattern("check up of web fails everywhere +keeps failing")
-        .containsPattern("a loses power +moves to b, \\d s +moves to b, \\d s +a\n");
+            "check up of web fails on a +web: moves to b, \\d\\d s\n +mail: moves to b, \\d s \\(harmed\\)\n")
+        .containsPattern("check up of web fails everywhere +web: keeps failing")
+        .containsPattern("a loses power +a +web, mail: moves to b, \\d s\n");
   }
 
   @Test

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that each unedited starter passes {@code verify}, {@code test} and {@code explore}, with the limit on the downtime that its next steps give. */
+/**
+ * Tests that each unedited starter passes {@code verify}, {@code test} and {@code explore}, with
+ * the limit on the downtime that its next steps give.
+ */
 @Tag(TestLevel.SWEEPS)
 class StrictStartersTest {
   private static final String ADDRESS = " --address 192.0.2.10/24";

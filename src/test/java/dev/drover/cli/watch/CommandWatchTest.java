@@ -106,9 +106,9 @@ class CommandWatchTest {
     assertThat(
             start(
                 "explore --max-sequences=3 --rules DIR/policy --output-dir DIR/out DIR/cluster.txt"))
-        .containsPattern("a loses power +moves to b");
+        .containsPattern("a loses power +web: moves to b");
     save("policy/3-score/own.drl", BAN);
-    assertThat(nextReport()).containsPattern("(?m)^\\+ b loses power +moves to c");
+    assertThat(nextReport()).containsPattern("(?m)^\\+ b loses power +web: moves to c");
   }
 
   @Test

@@ -118,10 +118,14 @@ class SuspiciousRuleFinderTest {
   void commentAcceptsThatARuleCompetes() {
     String delay = "  insertLogical(new FencingDelay($n, 600));";
 
-    assertEquals(2, find("2-fence", RuleFolderWriter.ruleText("Own", "Fence($n : node)", delay)).size());
+    assertEquals(
+        2, find("2-fence", RuleFolderWriter.ruleText("Own", "Fence($n : node)", delay)).size());
     assertEquals(
         List.of(),
-        find("2-fence", RuleFolderWriter.ruleText("Own", "Fence($n : node)", delay + " // competes on purpose")));
+        find(
+            "2-fence",
+            RuleFolderWriter.ruleText(
+                "Own", "Fence($n : node)", delay + " // competes on purpose")));
   }
 
   @Test

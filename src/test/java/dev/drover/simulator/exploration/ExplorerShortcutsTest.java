@@ -75,7 +75,8 @@ class ExplorerShortcutsTest {
               "{http: 'http://127.0.0.1:9000/', block-time: icon, interval: 10s, advances-within: 20s, startup: 10s, failures: 1}");
 
   /** How a sequence ends, and with which fault. */
-  private record Ending(String lastFault, MachineSnapshot machines, List<Violation.Key> violations) {
+  private record Ending(
+      String lastFault, MachineSnapshot machines, List<Violation.Key> violations) {
     static Ending of(Trial trial) {
       List<Fault> faults =
           trial.sequence().faults().stream().filter(fault -> fault.kind().counts()).toList();
@@ -99,7 +100,8 @@ class ExplorerShortcutsTest {
     Predicate<Fault> isFirst = fault -> Sweeps.IS_EXHAUSTIVE || fault.name().matches(sample);
     TransitionPlanner rules = SCHEDULER::decideWithAgentCalls;
     StartingPoint start =
-        StartingPoint.of(name, ClusterFileReader.read(cluster, name), ScenarioReader.DEFAULT_START_TIME, rules);
+        StartingPoint.of(
+            name, ClusterFileReader.read(cluster, name), ScenarioReader.DEFAULT_START_TIME, rules);
     ThreadLocal<IdlePeriodScheduler> reusing =
         ThreadLocal.withInitial(() -> new IdlePeriodScheduler(SCHEDULER));
     Map<FaultSequence, Ending> found = new HashMap<>();
@@ -124,7 +126,8 @@ class ExplorerShortcutsTest {
     ScenarioSimulator settled = new ScenarioSimulator(rules, start);
     start.steps().forEach(settled::runUnchecked);
     FaultCatalogue catalogue = new FaultCatalogue(start.cluster().configuration(), Map.of());
-    SequenceRunner runner = new SequenceRunner(rules, start, catalogue, start.permanentExpectations());
+    SequenceRunner runner =
+        new SequenceRunner(rules, start, catalogue, start.permanentExpectations());
     Map<FaultSequence, Ending> endings = new HashMap<>();
     catalogue.whileIdle(settled, FaultSequence.EMPTY).stream()
         .filter(isFirst)
@@ -134,7 +137,8 @@ class ExplorerShortcutsTest {
 
   private static void search(
       SequenceRunner runner, FaultSequence sequence, Map<FaultSequence, Ending> endings) {
-    boolean continues = sequence.count() < FAULTS && !sequence.faults().get(0).kind().isTriedAlone();
+    boolean continues =
+        sequence.count() < FAULTS && !sequence.faults().get(0).kind().isTriedAlone();
     for (Trial trial : runner.run(sequence, continues)) {
       endings.put(trial.sequence(), Ending.of(trial));
       Stream.concat(trial.duringStep().stream(), trial.whileIdle().stream())

@@ -11,7 +11,6 @@ import dev.drover.daemon.simulation.SimulatedRequests;
 import dev.drover.daemon.simulation.SimulatedServices.State;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.model.config.CheckConfig;
-import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.exploration.Fault;
@@ -200,12 +199,10 @@ final class DaemonTrial implements AutoCloseable {
 
   /** A check that fails everywhere restarts its service for ever, once in each startup time. */
   private boolean restartsWithoutPause(String primitive) {
-    if (!nodes.stream()
-        .allMatch(node -> refusesCheck(node, primitive))) {
+    if (!nodes.stream().allMatch(node -> refusesCheck(node, primitive))) {
       return false;
     }
-    return checksOf(primitive)
-        .anyMatch(check -> check.startup().toMillis() < QUIET_MILLIS);
+    return checksOf(primitive).anyMatch(check -> check.startup().toMillis() < QUIET_MILLIS);
   }
 
   private Set<String> servingNodes(List<String> primitives) {

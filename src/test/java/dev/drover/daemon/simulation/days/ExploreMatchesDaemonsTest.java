@@ -3,10 +3,6 @@ package dev.drover.daemon.simulation.days;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.scheduler.IdlePeriodScheduler;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.io.IOException;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.Setup;
@@ -17,28 +13,25 @@ import dev.drover.levels.TestLevel;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.status.ClusterState;
 import dev.drover.policy.Sweeps;
+import dev.drover.scheduler.IdlePeriodScheduler;
 import dev.drover.simulator.exploration.DecisionCache;
 import dev.drover.simulator.exploration.Exploration;
 import dev.drover.simulator.exploration.Explorer;
 import dev.drover.simulator.exploration.Fault;
-import dev.drover.simulator.exploration.FaultTable.Row;
 import dev.drover.simulator.exploration.StartingPoint;
 import dev.drover.simulator.reader.ScenarioReader;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,9 +39,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Compares the table of {@code drover explore} with timelines and with real daemons in the simulated
- * cluster, for each starter, shipped file and topology: where each service ends up, which ones are
- * disturbed, who is fenced, and how long each is down. {@link RowComparison} states the tolerances.
+ * Compares the table of {@code drover explore} with timelines and with real daemons in the
+ * simulated cluster, for each starter, shipped file and topology: where each service ends up, which
+ * ones are disturbed, who is fenced, and how long each is down. {@link RowComparison} states the
+ * tolerances.
  *
  * <p>{@code -Ddrover.rows=REGEX} selects faults by {@code CLUSTER TOPOLOGY: FAULT}, and {@code
  * -Ddrover.trace} prints the logs of the daemons and each downtime.
@@ -129,7 +123,8 @@ class ExploreMatchesDaemonsTest {
   @MethodSource("starters")
   void eachRowOfAStarterAgreesWithTheDaemons(StarterFile starter, @TempDir Path folder)
       throws IOException, InputException {
-    Exploration exploration = assertAgreement(starter.writeTo(folder), Topology.PAIR, prefix(starter));
+    Exploration exploration =
+        assertAgreement(starter.writeTo(folder), Topology.PAIR, prefix(starter));
 
     assertThat(exploration.result()).isEqualTo(Exploration.Result.PASSED);
   }
@@ -148,7 +143,12 @@ class ExploreMatchesDaemonsTest {
                   - {primitive: address, agent: "ocf:heartbeat:IPaddr2", parameters: {ip: 192.0.2.10}, operations: {monitor: 10s}}
                 """);
     Exploration exploration =
-        assertAgreement(file, Topology.PAIR, fault -> fault.name().startsWith("node1 loses") || isSelected("unfenced-address pair: ", fault));
+        assertAgreement(
+            file,
+            Topology.PAIR,
+            fault ->
+                fault.name().startsWith("node1 loses")
+                    || isSelected("unfenced-address pair: ", fault));
 
     assertThat(exploration.outages().lasting().get(0).faults())
         .containsExactly("node1 loses power", "node1 loses its network");
@@ -193,7 +193,8 @@ class ExploreMatchesDaemonsTest {
     // As in the command, each thread has its own.
     ThreadLocal<IdlePeriodScheduler> schedulers =
         ThreadLocal.withInitial(() -> new IdlePeriodScheduler(file.scheduler()));
-    TransitionPlanner planner = (cluster, now) -> schedulers.get().decideWithAgentCalls(cluster, now);
+    TransitionPlanner planner =
+        (cluster, now) -> schedulers.get().decideWithAgentCalls(cluster, now);
     StartingPoint start =
         StartingPoint.of("shipped", state, ScenarioReader.DEFAULT_START_TIME, planner);
     Exploration exploration =
@@ -206,7 +207,11 @@ class ExploreMatchesDaemonsTest {
 
     assertThat(exploration.table().rows()).isNotEmpty();
     List<String> disagreements =
-        new RowComparison(setup, new DecisionCache(planner, read.configuration()), start.scenario(), exploration.table())
+        new RowComparison(
+                setup,
+                new DecisionCache(planner, read.configuration()),
+                start.scenario(),
+                exploration.table())
             .findDisagreements();
     assertTrue(disagreements.isEmpty(), () -> String.join("\n", disagreements));
     return exploration;

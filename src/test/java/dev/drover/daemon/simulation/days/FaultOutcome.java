@@ -21,7 +21,8 @@ record FaultOutcome(
     Map<String, Set<String>> servingNodes = new TreeMap<>();
     Set<String> disturbed = new TreeSet<>();
     for (Effect effect : row.effects()) {
-      boolean isServing = effect.kind() != Effect.Kind.KEEPS_FAILING && effect.kind() != Effect.Kind.BLOCKED;
+      boolean isServing =
+          effect.kind() != Effect.Kind.KEEPS_FAILING && effect.kind() != Effect.Kind.BLOCKED;
       Set<String> nodes = new TreeSet<>(isServing ? effect.nodes() : List.of());
       nodesWithoutNetwork.forEach(nodes::remove);
       servingNodes.put(effect.service(), nodes);

@@ -30,7 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares the simulator with daemons in faults that {@code explore} does not try by themselves. */
+/**
+ * Compares the simulator with daemons in faults that {@code explore} does not try by themselves.
+ */
 @Tag(TestLevel.SWEEPS)
 class PartialFaultsMatchDaemonsTest {
   private static final Duration SETTLING_TIME = Duration.ofSeconds(60);
@@ -55,10 +57,15 @@ class PartialFaultsMatchDaemonsTest {
           nodes.stream()
               .filter(
                   name ->
-                      daemons.machine(name).member().map(member -> member.activeLeader()).isPresent())
+                      daemons
+                          .machine(name)
+                          .member()
+                          .map(member -> member.activeLeader())
+                          .isPresent())
               .findFirst()
               .orElseThrow();
-      Step cut = new Step(daemons.time.millis(), Step.Trigger.NOW, Step.Kind.SEPARATE, one, other, 0);
+      Step cut =
+          new Step(daemons.time.millis(), Step.Trigger.NOW, Step.Kind.SEPARATE, one, other, 0);
       daemons.faults.begin(cut, daemons.machine(one));
       daemons.time.runFor(SETTLING_TIME.multipliedBy(2));
 
@@ -76,14 +83,17 @@ class PartialFaultsMatchDaemonsTest {
   }
 
   @Test
-  void memberThatTookOverKeepsItsCopyWhenTheOtherDaemonReturns() throws IOException, InputException {
+  void memberThatTookOverKeepsItsCopyWhenTheOtherDaemonReturns()
+      throws IOException, InputException {
     Setup setup = Topology.PAIR.setup(StarterFile.UNFENCED_PROXY.writeTo(folder));
     try (SimulatedCluster daemons = boot(setup)) {
       daemons.machine("node1").killDaemonAndStartWithin(SETTLING_TIME.plusSeconds(10));
       daemons.time.runFor(SETTLING_TIME);
       assertThat(hostsOf("address", daemons)).containsExactly("node1", "node2");
 
-      assertThat(daemons.time.runUntil(() -> !hostsOf("address", daemons).contains("node2"), SETTLING_TIME))
+      assertThat(
+              daemons.time.runUntil(
+                  () -> !hostsOf("address", daemons).contains("node2"), SETTLING_TIME))
           .isFalse();
       assertThat(hostsOf("address", daemons)).containsExactly("node2");
     }
@@ -92,12 +102,16 @@ class PartialFaultsMatchDaemonsTest {
 
     StepReport step = run(simulator, new NodeEvent.AnswersAgain("node1"));
 
-    assertThat(step.performedActions()).noneMatch(action -> action.stops("address", List.of("node2")));
-    assertThat(SimulatedMachines.rolesByMachine(step.servicesAfter(), "address")).containsOnlyKeys("node2");
+    assertThat(step.performedActions())
+        .noneMatch(action -> action.stops("address", List.of("node2")));
+    assertThat(SimulatedMachines.rolesByMachine(step.servicesAfter(), "address"))
+        .containsOnlyKeys("node2");
   }
 
   private static SimulatedCluster boot(Setup setup) {
-    SimulatedCluster daemons = new SimulatedCluster(setup, Boolean.getBoolean("drover.trace") ? System.out::println : line -> {});
+    SimulatedCluster daemons =
+        new SimulatedCluster(
+            setup, Boolean.getBoolean("drover.trace") ? System.out::println : line -> {});
     daemons.powerSwitch.leavesOff = true;
     daemons.boot();
     daemons.time.runFor(SETTLING_TIME);
@@ -113,9 +127,11 @@ class PartialFaultsMatchDaemonsTest {
   private static ScenarioSimulator settle(GivenFile file, Topology topology) throws InputException {
     ClusterState read = ClusterFileReader.read(file.text(), file.path());
     ClusterState state =
-        new ClusterState(StatedWitnesses.state(read.configuration(), topology.witnesses), read.status());
+        new ClusterState(
+            StatedWitnesses.state(read.configuration(), topology.witnesses), read.status());
     TransitionPlanner planner = file.scheduler()::decideWithAgentCalls;
-    Scenario start = StartingPoint.of("test", state, ScenarioReader.DEFAULT_START_TIME, planner).scenario();
+    Scenario start =
+        StartingPoint.of("test", state, ScenarioReader.DEFAULT_START_TIME, planner).scenario();
     ScenarioSimulator simulator = new ScenarioSimulator(planner, start);
     start.steps().forEach(simulator::runUnchecked);
     return simulator;

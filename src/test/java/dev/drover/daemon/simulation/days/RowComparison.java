@@ -22,7 +22,9 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Compares the rows of {@code explore} with timelines, and with daemons that have the same faults. */
+/**
+ * Compares the rows of {@code explore} with timelines, and with daemons that have the same faults.
+ */
 final class RowComparison {
   /** A group is down a little longer than any of its members, which start one after the other. */
   private static final Duration TIMELINE_TOLERANCE = Duration.ofSeconds(3);
@@ -42,7 +44,8 @@ final class RowComparison {
   /** Longer than any check needs to notice that a service has fallen behind. */
   private static final Duration EXTRA_WAIT = Duration.ofMinutes(2);
 
-  private static final boolean TRIES_ALL = Sweeps.IS_EXHAUSTIVE || System.getProperty("drover.rows") != null;
+  private static final boolean TRIES_ALL =
+      Sweeps.IS_EXHAUSTIVE || System.getProperty("drover.rows") != null;
   private static final Consumer<String> TRACE =
       Boolean.getBoolean("drover.trace") ? System.out::println : line -> {};
 
@@ -67,7 +70,11 @@ final class RowComparison {
     Map<List<Fault>, List<Prediction>> predictions = new LinkedHashMap<>();
     for (Row row : table.rows()) {
       Map<FaultSequence, TimelineDowntimes> timelines = new HashMap<>();
-      row.sequences().forEach(each -> timelines.put(each, new TimelineDowntimes(planner, start, each, waitAfter(each, row))));
+      row.sequences()
+          .forEach(
+              each ->
+                  timelines.put(
+                      each, new TimelineDowntimes(planner, start, each, waitAfter(each, row))));
       compareWithTimelines(row, List.copyOf(timelines.values()));
       for (FaultSequence each : TRIES_ALL ? row.sequences() : row.sequences().subList(0, 1)) {
         predictions
@@ -80,7 +87,9 @@ final class RowComparison {
   }
 
   private static List<Fault> withoutRace(FaultSequence sequence) {
-    return sequence.faults().stream().filter(fault -> fault.kind() != Fault.Kind.FENCING_RACE).toList();
+    return sequence.faults().stream()
+        .filter(fault -> fault.kind() != Fault.Kind.FENCING_RACE)
+        .toList();
   }
 
   /** A move that always fails is repeated for ever, and {@code explore} shows its first attempt. */
@@ -95,7 +104,8 @@ final class RowComparison {
   }
 
   private static boolean staysDown(Row row, String service) {
-    return row.outages().stream().anyMatch(outage -> outage.service().equals(service) && outage.downtime() == null);
+    return row.outages().stream()
+        .anyMatch(outage -> outage.service().equals(service) && outage.downtime() == null);
   }
 
   private static Stream<Effect> effectsOnRunningServices(Row row) {
@@ -111,7 +121,12 @@ final class RowComparison {
           || (!isDown && differ(effect.downtime(), longest, TIMELINE_TOLERANCE))) {
         disagreements.add(
             "%s: %s %s in explore, but has %s%s in the timeline"
-                .formatted(row.title(), service, effect.description(), Outage.format(longest), isDown ? " and is still down" : ""));
+                .formatted(
+                    row.title(),
+                    service,
+                    effect.description(),
+                    Outage.format(longest),
+                    isDown ? " and is still down" : ""));
       }
     }
   }
@@ -148,7 +163,9 @@ final class RowComparison {
       Duration expected = prediction.timeline.of(service);
       Duration seen = trial.downtimeOf(service);
       Duration tolerance =
-          CLIENT_TOLERANCE.plus(expected.multipliedBy(CLIENT_TOLERANCE_PERCENT).dividedBy(100)).plus(prediction.timeline.waitsForExpiry() ? EXPIRY_TOLERANCE : Duration.ZERO);
+          CLIENT_TOLERANCE
+              .plus(expected.multipliedBy(CLIENT_TOLERANCE_PERCENT).dividedBy(100))
+              .plus(prediction.timeline.waitsForExpiry() ? EXPIRY_TOLERANCE : Duration.ZERO);
       if (!staysDown(prediction.row, service)) {
         String comparison =
             "%s: %s is down for %s in the timeline, and for %s among daemons"

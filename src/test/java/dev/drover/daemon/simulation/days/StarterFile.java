@@ -32,7 +32,8 @@ enum StarterFile {
 
   GivenFile writeTo(Path folder) throws IOException, InputException {
     // This machine may have only some of the agents.
-    CommandResult.run("config init " + arguments + " --node node1,node2 --force --output-dir", folder)
+    CommandResult.run(
+            "config init " + arguments + " --node node1,node2 --force --output-dir", folder)
         .expect(0);
     return ShippedCluster.README.file().withText(Files.readString(folder.resolve("cluster.yaml")));
   }

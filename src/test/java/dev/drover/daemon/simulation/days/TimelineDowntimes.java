@@ -1,10 +1,10 @@
 package dev.drover.daemon.simulation.days;
 
-import dev.drover.model.task.Task;
-import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.model.task.Task;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
+import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.exploration.FaultSequence;
 import dev.drover.simulator.page.TextTimeline;
@@ -17,14 +17,17 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The downtimes that a user reads in the timeline of a scenario with a fault of {@code explore}. */
+/**
+ * The downtimes that a user reads in the timeline of a scenario with a fault of {@code explore}.
+ */
 final class TimelineDowntimes {
   private final Scenario start;
   private final String before;
   private final String after;
   private final List<PerformedAction> actions;
 
-  TimelineDowntimes(TransitionPlanner planner, Scenario start, FaultSequence faults, Duration wait) {
+  TimelineDowntimes(
+      TransitionPlanner planner, Scenario start, FaultSequence faults, Duration wait) {
     this.start = start;
     ScenarioSimulator simulator = new ScenarioSimulator(planner, start);
     List<StepReport> steps = new ArrayList<>();
@@ -59,12 +62,17 @@ final class TimelineDowntimes {
   /** Returns the longest downtime that the fault adds to any primitive of a service. */
   Duration of(String service) {
     return Duration.ofSeconds(
-        primitivesOf(service).mapToLong(each -> seconds(after, each) - seconds(before, each)).max().orElseThrow());
+        primitivesOf(service)
+            .mapToLong(each -> seconds(after, each) - seconds(before, each))
+            .max()
+            .orElseThrow());
   }
 
   /** Whether the timeline remarks that a primitive of the service does not serve in the end. */
   boolean isStillDown(String service) {
-    return primitivesOf(service).flatMap(each -> find(after, each)).anyMatch(found -> found.group(2) != null);
+    return primitivesOf(service)
+        .flatMap(each -> find(after, each))
+        .anyMatch(found -> found.group(2) != null);
   }
 
   private Stream<String> primitivesOf(String service) {
@@ -76,6 +84,8 @@ final class TimelineDowntimes {
   }
 
   private static Stream<MatchResult> find(String line, String primitive) {
-    return Pattern.compile(" " + Pattern.quote(primitive) + " (\\d+) s( \\()?").matcher(line).results();
+    return Pattern.compile(" " + Pattern.quote(primitive) + " (\\d+) s( \\()?")
+        .matcher(line)
+        .results();
   }
 }
