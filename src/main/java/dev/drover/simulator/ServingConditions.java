@@ -71,11 +71,12 @@ public final class ServingConditions {
     return !withoutNetwork.contains(node);
   }
 
-  /** Whether a check of a primitive's role fails on a node. */
+  /** Whether a check of a primitive's role fails on a node. Those of the node itself do not count. */
   boolean failsCheck(
       String primitive, String node, Role role, Configuration configuration, Instant time) {
     return (!answers.isEmpty() || !lags.isEmpty())
         && configuration.findResource(primitive).stream()
+            .filter(resource -> !CheckConfig.NODE_AGENT.equals(resource.agent()))
             .flatMap(ServingConditions::checksOf)
             .filter(check -> check.appliesTo(role == Role.PROMOTED))
             .anyMatch(check -> fails(check, primitive, node, configuration, time));

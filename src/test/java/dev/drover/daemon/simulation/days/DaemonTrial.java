@@ -231,6 +231,12 @@ final class DaemonTrial implements AutoCloseable {
   }
 
   private void inject(Fault fault) {
+    if (fault.kind() == Fault.Kind.FAILING_SWITCHOVER) {
+      // This outage consists of dozens of operations, so they must take as long as in explore.
+      for (String task : List.of("promote", "demote", "stop", "notify")) {
+        nodes.forEach(node -> setCallTime(node, task, CALL_TIME));
+      }
+    }
     if (fault.kind() == Fault.Kind.HALT) {
       begin(Step.Kind.HALT_CHAIN, nodes.get(0).name, "");
     } else if (fault.events().get(0) instanceof ChainEvent.NodeLags lags && lags.lag() == null) {

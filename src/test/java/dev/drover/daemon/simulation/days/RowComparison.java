@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation.days;
 
+import dev.drover.model.config.CheckConfig;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.policy.Sweeps;
@@ -93,10 +94,19 @@ final class RowComparison {
   }
 
   /** A move that always fails is repeated for ever, and {@code explore} shows its first attempt. */
-  private static Duration waitAfter(FaultSequence sequence, Row row) {
-    return sequence.faults().get(0).kind() == Fault.Kind.FAILING_SWITCHOVER
-        ? Duration.ZERO
-        : longestDowntime(row).plus(EXTRA_WAIT);
+  private Duration waitAfter(FaultSequence sequence, Row row) {
+    Fault.Kind kind = sequence.faults().get(0).kind();
+    if (kind == Fault.Kind.FAILING_SWITCHOVER) {
+      return Duration.ZERO;
+    }
+    // A check that fails again after a restart does so only after its startup time.
+    Duration startup =
+        CheckConfig.in(start.cluster().configuration())
+            .filter(check -> kind == Fault.Kind.CHECK_FAILURE)
+            .map(CheckConfig::startup)
+            .max(Duration::compareTo)
+            .orElse(Duration.ZERO);
+    return longestDowntime(row).plus(EXTRA_WAIT).plus(startup);
   }
 
   private static Duration longestDowntime(Row row) {
