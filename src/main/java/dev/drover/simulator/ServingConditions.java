@@ -71,7 +71,9 @@ public final class ServingConditions {
     return !withoutNetwork.contains(node);
   }
 
-  /** Whether a check of a primitive's role fails on a node. Those of the node itself do not count. */
+  /**
+   * Whether a check of a primitive's role fails on a node. Those of the node itself do not count.
+   */
   boolean failsCheck(
       String primitive, String node, Role role, Configuration configuration, Instant time) {
     return (!answers.isEmpty() || !lags.isEmpty())

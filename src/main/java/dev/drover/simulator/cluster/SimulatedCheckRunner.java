@@ -206,7 +206,9 @@ public final class SimulatedCheckRunner {
       return readHealthy(check, service, node);
     }
     if (answer.event.value() == null) {
-      return answer.event.fails() ? CheckReading.failed("no response") : readHealthy(check, service, node);
+      return answer.event.fails()
+          ? CheckReading.failed("no response")
+          : readHealthy(check, service, node);
     }
     CheckReading first = CheckReading.ofValue(check, answer.event.value());
     long seconds = Duration.between(answer.since, world.machines().clock()).toSeconds();

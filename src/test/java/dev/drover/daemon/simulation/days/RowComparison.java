@@ -1,8 +1,8 @@
 package dev.drover.daemon.simulation.days;
 
-import dev.drover.model.config.CheckConfig;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.simulation.Setup;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.policy.Sweeps;
 import dev.drover.simulator.exploration.Effect;
 import dev.drover.simulator.exploration.Fault;
