@@ -34,6 +34,8 @@ resources:
     operations: {monitor: 10s}
     options:
       x-drover-safe-to-run-twice: true
+      # Without fencing, a stop that has failed is repeated only when that failure expires.
+      failure-timeout: 5min
 
 constraints:
   - {colocate: address, with: proxies, score: INFINITY}

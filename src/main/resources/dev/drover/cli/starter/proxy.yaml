@@ -43,6 +43,8 @@ resources:
     options:
       %unless fencing
       x-drover-safe-to-run-twice: true
+      # Without fencing, a stop that has failed is repeated only when that failure expires.
+      failure-timeout: 5min
       %end
       %if fencing
       priority: 10
