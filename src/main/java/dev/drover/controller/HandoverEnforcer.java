@@ -69,6 +69,7 @@ final class HandoverEnforcer {
     Configuration former = configuration;
     configuration = current.state().configuration();
     signers = SignerConfig.in(configuration);
+    updatedState = null;
     change(
         (signer, record) -> {
           if (before.stream().noneMatch(old -> old.resource().equals(signer.resource()))) {

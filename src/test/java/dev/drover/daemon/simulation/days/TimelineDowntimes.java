@@ -52,7 +52,7 @@ final class TimelineDowntimes {
   }
 
   private String lineOfDowntimes(List<StepReport> steps) {
-    return TextTimeline.of(start, steps)
+    return TextTimeline.of(start, steps, false)
         .lines()
         .filter(line -> line.startsWith("Downtime"))
         .findFirst()
