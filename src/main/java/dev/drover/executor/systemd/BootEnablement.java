@@ -1,13 +1,11 @@
 package dev.drover.executor.systemd;
 
 import dev.drover.executor.process.ProgramRunner;
-import dev.drover.executor.process.ProgramRunner.Program;
-import dev.drover.executor.process.ProgramRunner.ProgramResult;
-import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Finds out whether systemd would start one unit at the next boot. Thread-safe; never blocks. */
@@ -17,11 +15,8 @@ public final class BootEnablement {
   /** An operator who has enabled the unit looks at the status at once. */
   private static final Duration INTERVAL_WHILE_DISABLED = Duration.ofSeconds(4);
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
-  /** The states of {@code systemctl is-enabled} in which nothing starts the unit at a boot. */
-  private static final Set<String> NOT_STARTED =
-      Set.of("disabled", "masked", "enabled-runtime", "linked", "linked-runtime");
+  /** The states of a unit file in which only another unit's dependency starts it at a boot. */
+  private static final Set<String> NOT_ENABLED = Set.of("disabled", "linked", "linked-runtime");
 
   private final String unit;
   private final ProgramRunner programs;
@@ -42,9 +37,8 @@ public final class BootEnablement {
   /** Returns systemd's last answer, and asks again if that is old. False until there is one. */
   public boolean isDisabled() {
     if (beginQuery()) {
-      programs.start(
-          Program.of(List.of("/usr/bin/systemctl", "is-enabled", "--", unit), TIMEOUT),
-          this::answerReceived);
+      UnitDefinitions.show(
+          programs, List.of(unit), "UnitFileState,WantedBy,RequiredBy", this::answerReceived);
     }
     synchronized (this) {
       return isDisabled;
@@ -59,10 +53,17 @@ public final class BootEnablement {
     return true;
   }
 
-  private synchronized void answerReceived(ProgramResult result) {
-    if (result.endKind() == EndKind.EXITED) {
-      isDisabled = NOT_STARTED.contains(result.output().strip());
-    }
+  private synchronized void answerReceived(Optional<String> answer) {
+    answer.ifPresent(
+        text ->
+            isDisabled = UnitProperties.readAll(text).stream().anyMatch(BootEnablement::staysDown));
     nextQuery = monotonicClock.instant().plus(isDisabled ? INTERVAL_WHILE_DISABLED : INTERVAL);
+  }
+
+  private static boolean staysDown(UnitProperties properties) {
+    String state = properties.value("UnitFileState");
+    return state.equals("masked")
+        || state.equals("enabled-runtime")
+        || (NOT_ENABLED.contains(state) && properties.words("WantedBy", "RequiredBy").isEmpty());
   }
 }

@@ -33,8 +33,12 @@ final class TakeoverReport {
         .forEach(
             service ->
                 groups.computeIfAbsent(keyOf(service), first -> new ArrayList<>()).add(service));
+    // An operator must first repair what keeps the cluster from being ready.
+    boolean mayAdvise = readiness.verdict() != ClusterReadiness.Verdict.NOT_READY;
     StringBuilder text = new StringBuilder();
-    groups.values().stream().limit(MAX_PARAGRAPHS).forEach(group -> text.append(describe(group)));
+    groups.values().stream()
+        .limit(MAX_PARAGRAPHS)
+        .forEach(group -> text.append(describe(group, mayAdvise)));
     if (groups.size() > MAX_PARAGRAPHS) {
       text.append(
           ProblemReport.paragraph(
@@ -62,11 +66,11 @@ final class TakeoverReport {
         record.node(), time == null ? null : time.truncatedTo(SAME_TIME), record.hasFailed());
   }
 
-  private static String describe(List<ServiceReadiness> group) {
+  private static String describe(List<ServiceReadiness> group, boolean mayAdvise) {
     List<String> names = group.stream().map(ServiceReadiness::service).toList();
     TakeoverRecord record = recordOf(group.get(0));
     String sentence = state(names, record) + ".";
-    if (record.lastRun() != null && !record.hasFailed()) {
+    if (!mayAdvise || (record.lastRun() != null && !record.hasFailed())) {
       return ProblemReport.paragraph(sentence, null);
     }
     Remedy remedy = RemedyKind.TRY_SWITCHOVER.of(names.get(0), record.node());

@@ -17,7 +17,13 @@ class BootEnablementTest {
 
   private final ProgramRunner systemctl =
       (program, whenEnded) -> {
-        whenEnded.accept(new ProgramResult(EndKind.EXITED, 0, state + "\n", "", Duration.ZERO));
+        whenEnded.accept(
+            new ProgramResult(
+                EndKind.EXITED,
+                0,
+                "UnitFileState=" + state.replace(" & ", "\n"),
+                "",
+                Duration.ZERO));
         return () -> {};
       };
 
@@ -29,6 +35,7 @@ class BootEnablementTest {
     "static, false",
     "'', false",
     "disabled, true",
+    "disabled & WantedBy=site.target, false",
     "enabled-runtime, true"
   })
   void readsTheStateOfTheUnit(String answer, boolean isDisabled) {

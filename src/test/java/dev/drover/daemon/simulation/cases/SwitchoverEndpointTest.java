@@ -120,6 +120,15 @@ class SwitchoverEndpointTest {
   }
 
   @Test
+  void statusAdvisesNoSwitchoverWhileAVoteIsMissing() {
+    start(3);
+    cluster.shutDown("n3");
+    cluster.awaitStatus("would take over");
+
+    assertThat(cluster.succeed("status", Map.of())).doesNotContain("resource switchover");
+  }
+
+  @Test
   void statusDoesNotCountARunThatFailedAsEvidence() {
     start(2);
     begin();
