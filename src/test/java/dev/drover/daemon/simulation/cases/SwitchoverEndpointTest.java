@@ -121,11 +121,13 @@ class SwitchoverEndpointTest {
 
   @Test
   void statusAdvisesNoSwitchoverWhileAVoteIsMissing() {
-    start(3);
-    cluster.shutDown("n3");
-    cluster.awaitStatus("would take over");
+    start(5);
+    cluster.shutDown("n5");
+    cluster.awaitStatus("The cluster is not ready for a failover");
 
-    assertThat(cluster.succeed("status", Map.of())).doesNotContain("resource switchover");
+    assertThat(cluster.succeed("status", Map.of()))
+        .contains("would take over")
+        .doesNotContain("resource switchover");
   }
 
   @Test
