@@ -5,14 +5,17 @@ import dev.drover.model.Score;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Explains the last decision of a member that waits for an operator. The rules do not know of that
@@ -93,6 +96,11 @@ public final class WaitingPairExplanation implements DecisionExplanation {
   @Override
   public Optional<String> explainAction(Action action) {
     return byRules.explainAction(action);
+  }
+
+  @Override
+  public DecisionExplanation inPlainWords(@Nullable Instant start, List<Decision> earlier) {
+    return new WaitingPairExplanation(byRules.inPlainWords(start, earlier), assessment, obstacle);
   }
 
   private StoppedResource withWait(StoppedResource stopped) {

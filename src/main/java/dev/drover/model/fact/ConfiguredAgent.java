@@ -45,6 +45,14 @@ public record ConfiguredAgent(
   }
 
   /**
+   * Whether the agent or unit is named after a common proxy, such as {@code haproxy} or {@code
+   * nginx}.
+   */
+  public boolean isKnownProxy() {
+    return type.matches("(haproxy|nginx|envoy|traefik)(\\.service)?");
+  }
+
+  /**
    * Whether the agent is {@code check:node}, or its name begins with {@code ocf:pacemaker:Health}.
    * These set health attributes of their node.
    */

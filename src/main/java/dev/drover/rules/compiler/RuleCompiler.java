@@ -7,6 +7,7 @@ import dev.drover.rules.compiler.FormerNameReplacer.FormerNameUse;
 import dev.drover.rules.compiler.RuleParts.Part;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
+import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
 import dev.drover.rules.source.RuleNotice;
@@ -244,6 +245,13 @@ public final class RuleCompiler {
    */
   public static void checkNames(RuleFolder folder) {
     InvalidRulesException.throwIfAny(RuleLint.checkUniqueNames(folder));
+  }
+
+  /** Rejects too many rules before any time is spent on them. */
+  public static void checkCount(RuleFolder folder) {
+    if (RuleCatalogue.of(folder).rules().size() > MAX_RULES) {
+      checkNames(folder);
+    }
   }
 
   /**

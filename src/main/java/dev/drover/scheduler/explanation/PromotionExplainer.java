@@ -17,6 +17,7 @@ import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.StoppedResourceExplainer.StopReason;
 import dev.drover.scheduler.explanation.reason.Answer;
 import dev.drover.scheduler.explanation.reason.Answer.State;
+import dev.drover.scheduler.explanation.reason.NodeScore;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.About;
 import dev.drover.scheduler.explanation.reason.Reason.Between;
@@ -33,6 +34,7 @@ import dev.drover.scheduler.explanation.reason.Reason.TieBreak;
 import dev.drover.scheduler.explanation.reason.Reason.Topic;
 import dev.drover.scheduler.explanation.reason.Reason.Wins;
 import dev.drover.scheduler.explanation.reason.Sentences;
+import dev.drover.scheduler.placement.ScoreHistory.AgentScore;
 import dev.drover.scheduler.placement.ScoreHistory.Candidate;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -41,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Explains where a promotable clone is promoted and why there, or why it is not promoted. */
 final class PromotionExplainer {
@@ -95,7 +98,11 @@ final class PromotionExplainer {
     Answer answer = Answer.of(context.outermost(clone).id(), state, List.of(), missing.reason());
     return Optional.of(
         new StoppedResource(
-            clone.id(), answer.subject(), Sentences.reasonOf(answer), missing.isStarting(), true));
+            clone.id(),
+            answer.subject(),
+            Sentences.reasonOf(answer, context.style),
+            missing.isStarting(),
+            true));
   }
 
   private int promotedMax(ResourceAssessment clone) {
@@ -256,8 +263,12 @@ final class PromotionExplainer {
             ? Condition.ONLY_INSTANCE
             : Condition.ALL_PROMOTED.by("promoted-max", promotedMax(clone));
       }
-      return past.addSince(
-          new Each(excluded, left), first, Role.PROMOTED, nodeName(chosen), excluded.keySet());
+      Reason obstacles =
+          past.addSince(
+              new Each(excluded, left), first, Role.PROMOTED, nodeName(chosen), excluded.keySet());
+      return findScoreOfConstraint(clone, chosen, excluded)
+          .map(score -> score.insteadOf(obstacles))
+          .orElse(obstacles);
     }
     excluded
         .keySet()
@@ -269,6 +280,32 @@ final class PromotionExplainer {
     return excluded.isEmpty()
         ? comparison
         : new Pair(new Each(excluded, left), Joint.AMONG_THE_REST, comparison);
+  }
+
+  /**
+   * That others lack a score of the agent is not the cause if a move decides, or if the chosen one
+   * lacks it too.
+   */
+  private Optional<Reason> findScoreOfConstraint(
+      ResourceAssessment clone, Candidate chosen, Map<String, Reason> excluded) {
+    boolean isMoved =
+        context.scores.promotionScore(chosen).parts().stream()
+            .anyMatch(part -> part.factor().origin() == NodeScore.Origin.MOVE_COMMAND);
+    boolean lacksScore =
+        chosen.terms().stream()
+            .anyMatch(term -> term.cause() instanceof AgentScore agent && !agent.isSet());
+    return candidates(clone).stream()
+        .filter(other -> (isMoved || lacksScore) && isWithoutScore(excluded.get(nodeName(other))))
+        .findFirst()
+        .map(
+            other ->
+                isMoved ? Topic.PROMOTED_BY_OPERATOR.of(nodeName(chosen)) : compare(chosen, other));
+  }
+
+  private static boolean isWithoutScore(@Nullable Reason obstacle) {
+    return obstacle != null
+        && obstacle.bare() instanceof Between between
+        && between.relation() == Relation.SCORE_NOT_SET;
   }
 
   /** Returns whether a node is unavailable, is promoted now, or has a good score from the agent. */
@@ -400,12 +437,7 @@ final class PromotionExplainer {
           .map(each -> context.stopped.explain(each, explained).reason())
           .orElse(Condition.NO_NODE_FOR_PROMOTION);
     }
-    boolean lacksAllScores =
-        byNode.values().stream()
-            .allMatch(
-                each ->
-                    each.bare() instanceof Between between
-                        && between.relation() == Relation.SCORE_NOT_SET);
+    boolean lacksAllScores = byNode.values().stream().allMatch(PromotionExplainer::isWithoutScore);
     Each each =
         new Each(
             byNode,
@@ -471,8 +503,12 @@ final class PromotionExplainer {
                     node.score(),
                     node.parts(),
                     candidate.score(),
-                    Sentences.rows(context.scores.promotionScore(candidate), List.of()),
-                    obstacles().find(clone, candidate).map(Sentences::clause).orElse(null)))
+                    Sentences.rows(
+                        context.scores.promotionScore(candidate), List.of(), context.style),
+                    obstacles()
+                        .find(clone, candidate)
+                        .map(reason -> Sentences.clause(reason, context.style))
+                        .orElse(null)))
         .orElse(node);
   }
 }

@@ -167,7 +167,11 @@ final class StoppedResourceExplainer {
   StoppedResource describe(ResourceAssessment primitive) {
     Answer answer = answer(primitive);
     return new StoppedResource(
-        primitive.id(), answer.subject(), Sentences.reasonOf(answer), !answer.needsChange(), false);
+        primitive.id(),
+        answer.subject(),
+        Sentences.reasonOf(answer, context.style),
+        !answer.needsChange(),
+        false);
   }
 
   /** Returns the reason why a primitive does not run, and other ones that are true as well. */
@@ -272,9 +276,11 @@ final class StoppedResourceExplainer {
                 .to(node.name(), context.fencing.findObstacle(node))
                 .citing(obstacles.limit(1).toList());
     return StopReason.stopped(
-        reason
-            .referringTo(List.of(new StateReference(Kind.NODE, node.name(), "")))
-            .advising(RemedyKind.CONFIRM_FENCING.of(node.name())));
+        new Reason.Cited(
+            reason,
+            List.of(),
+            List.of(new StateReference(Kind.NODE, node.name(), "")),
+            context.fencing.findConfirmation(node)));
   }
 
   /** Returns the reason if a rule keeps the resource stopped on all nodes. */
@@ -296,7 +302,8 @@ final class StoppedResourceExplainer {
             fact ->
                 fact instanceof Stays
                     ? context.past.addStop(context.facts.explain(fact), primitive)
-                    : context.facts.explain(fact));
+                    : context.facts.explain(fact))
+        .map(reason -> context.responses.addTo(reason, primitive));
   }
 
   private Reason explainRemoved(ResourceAssessment primitive) {
@@ -331,7 +338,9 @@ final class StoppedResourceExplainer {
           findStoppedPart(need.primary(), primitive).or(() -> findMissingMember(need, primitive));
       if (part.isPresent()) {
         List<StateReference> cited = NodeObstacleFinder.referencesTo(need);
-        return Optional.of(explainDependency(Link.PRIMARY_STOPPED, part.get(), cited, explained));
+        return Optional.of(
+            avoidCircle(
+                explainDependency(Link.PRIMARY_STOPPED, part.get(), cited, explained), primitive));
       }
     }
     return needs.stream()
@@ -347,6 +356,24 @@ final class StoppedResourceExplainer {
                 Optional.ofNullable(context.decision.placements().get(primitive.id()))
                     .map(ResourcePlacement::reason)
                     .map(reason -> StopReason.stopped(Topic.QUOTED.of(reason))));
+  }
+
+  /** A member whose failures have banned its whole group is the cause itself. */
+  private StopReason avoidCircle(StopReason byPrimary, ResourceAssessment primitive) {
+    boolean isCause =
+        byPrimary
+            .reason()
+            .all()
+            .anyMatch(
+                each ->
+                    each instanceof Via via
+                        && via.link() == Link.MEMBER_BANNED
+                        && via.name().equals(primitive.baseName()));
+    return isCause
+        ? explainNodes(primitive, true)
+            .map(own -> StopReason.stopped(own.insteadOf(byPrimary.reason())))
+            .orElse(byPrimary)
+        : byPrimary;
   }
 
   /**

@@ -37,10 +37,12 @@ final class ConstraintCheck {
   private final ClusterState state;
   private final Configuration configuration;
   private final ConstraintNameResolver names;
+  private final NodeNames nodeNames;
   private final List<Finding> findings = new ArrayList<>();
 
   ConstraintCheck(ClusterState state) {
     this.state = state;
+    this.nodeNames = new NodeNames(state);
     this.configuration = state.configuration();
     this.names = new ConstraintNameResolver(configuration);
   }
@@ -81,6 +83,9 @@ final class ConstraintCheck {
           .sets()
           .forEach(set -> checkRole(location, set.role() == null ? location.role() : set.role()));
     }
+    location
+        .rules()
+        .forEach(rule -> checkAttribute(location.id(), "location", rule.scoreAttribute()));
     checkSets(location.id(), "location", location.sets(), Set.of("role", "score"));
   }
 
@@ -154,7 +159,20 @@ final class ConstraintCheck {
           "the colocation %s has no effect, because its only set is not sequential".formatted(id),
           "remove `sequential: false`");
     }
+    checkAttribute(id, "colocation", colocation.nodeAttribute());
     checkSets(id, "colocation", colocation.sets(), Set.of("role", "score", "ordering"));
+  }
+
+  private void checkAttribute(String id, String type, @Nullable String attribute) {
+    Optional.ofNullable(attribute)
+        .flatMap(nodeNames::findIntendedAttribute)
+        .ifPresent(
+            intended ->
+                add(
+                    id,
+                    "the %s %s reads the attribute `%s`, which no node has"
+                        .formatted(type, id, attribute),
+                    SpellingSuggestion.didYouMean(intended)));
   }
 
   private boolean isTagOrTemplate(@Nullable String name) {
