@@ -408,6 +408,13 @@ The cluster:
       An upgrade has changed a built-in rule that the policy replaces. Compare
       your rule with `drover rules show NAME`, add the comment that `status` names
       to your rule, and apply the policy again.
+  rule-gap:
+    see: docs/writing-rules.md
+    text: |-
+      Your rules do not conclude a fact that Drover needs, usually because a
+      replaced or disabled rule no longer covers a case. A failure without a
+      response gets a fallback, which never fences; other gaps are only reported.
+      Apply a policy that covers the case.
 
 Only in predictions:
   no-recovery:

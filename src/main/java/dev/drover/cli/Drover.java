@@ -1,5 +1,6 @@
 package dev.drover.cli;
 
+import dev.drover.cli.simulation.InspectCommand;
 import dev.drover.change.InterruptionNotice;
 import dev.drover.cli.common.ClusterAccessBinding;
 import dev.drover.cli.common.ColorWriter;
@@ -85,6 +86,7 @@ import picocli.CommandLine.Spec;
       FenceCommand.class,
       GroupCommand.class,
       HistoryCommand.class,
+      InspectCommand.class,
       MigrateCommand.class,
       NodeCommand.class,
       OperationCommand.class,

@@ -1,5 +1,6 @@
 package dev.drover.rules;
 
+import dev.drover.model.Score;
 import dev.drover.model.plan.Decision.Derivation;
 import java.util.Collection;
 import java.util.List;
@@ -12,6 +13,17 @@ import java.util.List;
  * @param sources the facts that the rule matched, and values that it computed from facts
  */
 public record Conclusion(Object fact, String rule, List<Object> sources) {
+  /** Returns the facts that the rule matched, without the values that it computed. */
+  public List<Object> sourceFacts() {
+    return onlyFacts(sources);
+  }
+
+  static List<Object> onlyFacts(List<Object> matched) {
+    return matched.stream()
+        .filter(each -> each instanceof Record && !(each instanceof Score))
+        .toList();
+  }
+
   /** Returns the conclusion as text. */
   public Derivation toDerivation() {
     return new Derivation(

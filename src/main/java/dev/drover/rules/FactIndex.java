@@ -1,5 +1,6 @@
 package dev.drover.rules;
 
+import java.util.Comparator;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,9 +21,11 @@ import org.kie.api.event.rule.ObjectInsertedEvent;
 final class FactIndex extends DefaultRuleRuntimeEventListener {
   private final Map<Class<?>, List<InternalFactHandle>> byClass = new LinkedHashMap<>();
   private final Set<Object> retracted = Collections.newSetFromMap(new IdentityHashMap<>());
+  private long lastId;
 
   @Override
   public void objectInserted(ObjectInsertedEvent event) {
+    lastId = ((InternalFactHandle) event.getFactHandle()).getId();
     byClass
         .computeIfAbsent(event.getObject().getClass(), first -> new ArrayList<>())
         .add((InternalFactHandle) event.getFactHandle());
@@ -48,6 +51,21 @@ final class FactIndex extends DefaultRuleRuntimeEventListener {
               addTo(facts, type, type.isAssignableFrom(actual) ? handles : List.of()));
     }
     return facts;
+  }
+
+  /** Returns the number of the latest fact. Numbers grow with each insertion. */
+  long lastId() {
+    return lastId;
+  }
+
+  /** Returns the facts up to a number, in the order of their insertion. */
+  List<Object> findUntil(long id) {
+    return byClass.values().stream()
+        .flatMap(List::stream)
+        .filter(handle -> handle.getId() <= id && !isRetracted(handle))
+        .sorted(Comparator.comparingLong(InternalFactHandle::getId))
+        .map(InternalFactHandle::getObject)
+        .toList();
   }
 
   private <T> void addTo(List<T> facts, Class<T> type, List<InternalFactHandle> handles) {

@@ -50,22 +50,26 @@ public final class RuleCoverage {
     for (Rule rule : model.getRules()) {
       List<Integer> ends = hasCompanions.test(rule.getName()) ? conditionEnds(rule) : List.of();
       for (int count = 1; count < ends.size(); count++) {
-        CompositePatterns firstConditions =
-            new CompositePatterns(
-                Condition.Type.AND,
-                new ArrayList<>(rule.getView().getSubConditions().subList(0, ends.get(count - 1))));
         companions.add(
-            new RuleImpl(
-                rule.getPackage(),
-                companionName(rule.getName(), count),
-                null,
-                firstConditions,
-                ConsequenceImpl.EMPTY,
-                Map.of(Rule.Attribute.AGENDA_GROUP, rule.getAttribute(Rule.Attribute.AGENDA_GROUP)),
-                Map.of()));
+            createCompanion(rule, companionName(rule.getName(), count), ends.get(count - 1)));
       }
     }
     return new ModelImpl().withRules(companions);
+  }
+
+  /** Creates a rule that has the first compiled parts of another one, and concludes nothing. */
+  static Rule createCompanion(Rule rule, String name, int parts) {
+    CompositePatterns firstConditions =
+        new CompositePatterns(
+            Condition.Type.AND, new ArrayList<>(rule.getView().getSubConditions().subList(0, parts)));
+    return new RuleImpl(
+        rule.getPackage(),
+        name,
+        null,
+        firstConditions,
+        ConsequenceImpl.EMPTY,
+        Map.of(Rule.Attribute.AGENDA_GROUP, rule.getAttribute(Rule.Attribute.AGENDA_GROUP)),
+        Map.of());
   }
 
   /**

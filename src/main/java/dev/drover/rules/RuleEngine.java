@@ -1,5 +1,8 @@
 package dev.drover.rules;
 
+import dev.drover.rules.compiler.RuleConditions.WrittenCondition;
+import dev.drover.rules.compiler.RuleConditions;
+import java.util.Objects;
 import dev.drover.rules.compiler.RuleCompiler;
 import dev.drover.rules.compiler.RuleCompiler.Strictness;
 import dev.drover.rules.compiler.RuleParts;
@@ -290,7 +293,10 @@ public final class RuleEngine {
     return new RuleEngine(loaded, network, settings);
   }
 
-  /** Returns an engine in which only one of these rules fires, whatever its stage. */
+  /**
+   * Returns an engine in which only one of these rules fires, whatever its stage. That counts for
+   * the coverage only in the stage that no scenario runs.
+   */
   public RuleEngine withOnly(RuleDescription rule) {
     RuleEngine engine =
         switch (rule.stage()) {
@@ -298,10 +304,33 @@ public final class RuleEngine {
           case StageNames.DIAGNOSE -> diagnosis().orElseThrow();
           default -> this;
         };
-    return engine.withSettings(
-        new RuleSession.SessionSettings(
-            name -> RuleCoverage.belongsTo(name, rule) && settings.ruleFilter().test(name),
-            settings.insertionOrder()));
+    Predicate<String> fires =
+        rule.stage().equals(StageNames.DIAGNOSE)
+            ? name -> RuleCoverage.belongsTo(name, rule) && settings.ruleFilter().test(name)
+            : rule.name()::equals;
+    return engine.withSettings(new RuleSession.SessionSettings(fires, settings.insertionOrder()));
+  }
+
+  /** Returns the rules that a user has added or edited. */
+  public List<RuleDescription> ownRules() {
+    return isPackaged() ? List.of() : catalogue().rulesNotIn(BuiltInRules.read());
+  }
+
+  /** Returns the file and line of a rule. */
+  public String positionOf(RuleDescription rule) {
+    return folder.displayPath(rule.file()) + ":" + rule.line();
+  }
+
+  /** Returns the conditions of a rule as they are written. */
+  public List<WrittenCondition> conditionsOf(RuleDescription rule) {
+    RuleFolder file = new RuleFolder(folder.path(), folder.findFile(rule.file()).stream().toList());
+    return RuleConditions.read(file).getOrDefault(rule.name(), List.of());
+  }
+
+  /** Returns what matches one of these rules against facts. */
+  public RuleMatcher matcherOf(RuleDescription rule) {
+    RuleModels models = loaded.models.load(rule.stage()::equals);
+    return new RuleMatcher(Objects.requireNonNull(models.byName().get(rule.name())), models.loader());
   }
 
   /** Returns the class of each fact that the rules declare, by its name in the declaration. */

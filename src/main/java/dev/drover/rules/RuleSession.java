@@ -80,6 +80,9 @@ public final class RuleSession implements AutoCloseable {
   /** The number of firings by the name of the rule. */
   private final Map<String, int[]> firingCounts = new HashMap<>();
 
+  /** The number of the latest fact that each stage has seen. */
+  private final Map<String, Long> lastSeenFacts = new HashMap<>();
+
   private long insertedFacts;
   private long totalFirings;
   private @Nullable Match lastMatch;
@@ -130,6 +133,7 @@ public final class RuleSession implements AutoCloseable {
     long remainingFirings = baseFiringLimit + FIRINGS_PER_FACT * insertedFacts - totalFirings;
     int count = fireAllRules((int) Math.min(remainingFirings, Integer.MAX_VALUE));
     totalFirings += count;
+    lastSeenFacts.put(stage, factIndex.lastId());
     if (count >= remainingFirings) {
       throw new InvalidRulesException(createEndlessProblem());
     }
@@ -217,6 +221,11 @@ public final class RuleSession implements AutoCloseable {
   /** Returns all inserted and derived facts of a class, in no particular order. */
   public <T> List<T> facts(Class<T> type) {
     return factIndex.find(type);
+  }
+
+  /** Returns the facts that existed when a stage last ran. */
+  public List<Object> factsSeenBy(String stage) {
+    return factIndex.findUntil(lastSeenFacts.getOrDefault(stage, 0L));
   }
 
   /**

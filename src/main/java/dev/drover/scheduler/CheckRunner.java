@@ -1,5 +1,6 @@
 package dev.drover.scheduler;
 
+import java.util.function.Supplier;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.fact.ObservedSwitchover;
@@ -47,7 +48,11 @@ final class CheckRunner implements ConfigurationChecks {
   /** Decides again, and adds the facts of that decision to the reported ones. */
   private final UnaryOperator<List<Object>> allFacts;
 
-  CheckRunner(RuleEngine rules, UnaryOperator<List<Object>> allFacts) {
+  private final Supplier<List<String>> ruleWarnings;
+
+  CheckRunner(
+      RuleEngine rules, UnaryOperator<List<Object>> allFacts, Supplier<List<String>> ruleWarnings) {
+    this.ruleWarnings = ruleWarnings;
     this.rules = rules;
     this.allFacts = allFacts;
   }
@@ -110,6 +115,11 @@ final class CheckRunner implements ConfigurationChecks {
                 return Optional.of(List.copyOf(session.facts(SwitchoverVerdict.class)));
               }
             });
+  }
+
+  @Override
+  public List<String> reviewRules() {
+    return ruleWarnings.get();
   }
 
   @Override

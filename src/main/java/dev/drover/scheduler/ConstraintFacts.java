@@ -80,27 +80,14 @@ final class ConstraintFacts {
     Map<ColocationPair, Colocation> concluded =
         session.index(
             Colocation.class,
-            colocation -> pairOf(colocation),
+            ColocationFacts::pairOf,
             colocation -> colocation,
             ConstraintFacts::selectWeaker);
     return colocations.stream()
         .flatMap(pair -> Stream.of(pair.withInfluence(true), pair.withInfluence(false)))
-        .map(colocation -> concluded.get(pairOf(colocation)))
+        .map(colocation -> concluded.get(ColocationFacts.pairOf(colocation)))
         .filter(Objects::nonNull)
         .toList();
-  }
-
-  /** Returns the pair that rules concluded a colocation from. */
-  private static ColocationPair pairOf(Colocation colocation) {
-    return new ColocationPair(
-        colocation.id(),
-        colocation.dependent(),
-        colocation.dependentRole(),
-        colocation.primary(),
-        colocation.primaryRole(),
-        colocation.nodeAttribute(),
-        colocation.score(),
-        colocation.influence());
   }
 
   private static Colocation selectWeaker(Colocation one, Colocation other) {

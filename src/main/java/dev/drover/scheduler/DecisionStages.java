@@ -8,6 +8,12 @@ import static dev.drover.rules.source.StageNames.ORDER;
 import static dev.drover.rules.source.StageNames.PLACE;
 import static dev.drover.rules.source.StageNames.SCORE;
 
+import java.util.stream.Stream;
+import dev.drover.scheduler.review.RuleGapFinder;
+import dev.drover.scheduler.review.RuleGap;
+import dev.drover.scheduler.review.DecisionFacts;
+import dev.drover.scheduler.review.LateConclusions;
+import dev.drover.scheduler.review.FailureFallback;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.HeldWithoutFencing;
@@ -101,13 +107,25 @@ final class DecisionStages {
   private final WaitFacts waitFacts;
   private final HandoverFacts handoverFacts;
   private final ExaminationFacts examinationFacts;
+  private final boolean hasOwnRules;
+  private final FailureFallback fallback;
+  private final LateConclusions lateConclusions;
 
+  /**
+   * Prepares a decision.
+   *
+   * @param hasOwnRules whether a user has changed the rules, so that they may have gaps
+   */
   DecisionStages(
       DecisionInput decisionInput,
       ClusterState state,
       Instant now,
       RuleSession session,
-      DecisionDetail detail) {
+      DecisionDetail detail,
+      boolean hasOwnRules) {
+    this.hasOwnRules = hasOwnRules;
+    this.fallback = new FailureFallback(session);
+    this.lateConclusions = new LateConclusions(session);
     this.decisionInput = decisionInput;
     this.state = state;
     this.now = now;
@@ -148,17 +166,48 @@ final class DecisionStages {
         : Optional.of(prerequisites);
   }
 
+  RuleSession session() {
+    return session;
+  }
+
+  /** Returns all facts with their origins, after the last stage. */
+  DecisionFacts readFacts() {
+    return new DecisionFacts(
+        state,
+        now,
+        session.facts(Object.class),
+        waitFacts.addTo(session.conclusions()),
+        fallback.responses(),
+        lateConclusions.find(),
+        findGaps());
+  }
+
+  private List<RuleGap> findGaps() {
+    return hasOwnRules
+        ? RuleGapFinder.find(session, decisionInput.nodes(), fallback.responses())
+        : List.of();
+  }
+
+  private ClusterAssessment withGaps(ClusterAssessment assessment) {
+    return assessment.withNodeProblems(
+        Stream.concat(
+                assessment.nodeProblems().stream(), findGaps().stream().map(RuleGap::toProblem))
+            .toList(),
+        assessment.pacemakerConflicts());
+  }
+
   /** Closes the session, and builds the decision. */
   FinishedDecision finish(Conclusions results) {
     List<Conclusion> conclusions =
         detail == DecisionDetail.DERIVATIONS ? waitFacts.addTo(session.conclusions()) : List.of();
     JudgedExaminations examinations = examinationFacts.readConclusions(session);
+    ClusterAssessment assessment = withGaps(results.situation().assessment());
     // The facts use most of the memory, and the actions do not need them.
     session.close();
     ActionPlanner.Plan plan = results.actions().plan().get();
     Decision decision =
         new Decision(
-            results.situation().assessment().withExaminations(examinations),
+            assessment.withExaminations(examinations),
             resourcePlacements(results.places().result()),
             plan.transition(),
             results.executionPolicy(),
@@ -205,7 +254,7 @@ final class DecisionStages {
         .resources()
         .sortByPriority(
             session.index(Priority.class, Priority::resource, Priority::value, Math::max));
-    while (histories.evaluateNext(session)) {
+    while (evaluateNext(histories)) {
       session.insertAll(decisionInput.resources().newFacts());
       session.insertAll(histories.facts());
       session.fireStage(ASSESS);
@@ -217,6 +266,16 @@ final class DecisionStages {
             .filter(CloneOptions::ordered)
             .map(CloneOptions::resource)
             .collect(Collectors.toSet()));
+  }
+
+  private boolean evaluateNext(EvaluatedHistories histories) {
+    if (!hasOwnRules) {
+      return histories.evaluateNext(session);
+    }
+    fallback.insertMissing();
+    boolean hasResults = histories.evaluateNext(session);
+    lateConclusions.noteEvaluation(histories);
+    return hasResults;
   }
 
   /** Decides which nodes to fence and with which devices, and summarizes the cluster's state. */

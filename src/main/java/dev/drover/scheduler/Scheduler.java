@@ -1,5 +1,13 @@
 package dev.drover.scheduler;
 
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import dev.drover.rules.source.StageNames;
+import org.jspecify.annotations.Nullable;
+import dev.drover.scheduler.review.RuleWarning;
+import dev.drover.scheduler.review.DecisionReviewer;
+import dev.drover.scheduler.review.DecisionFacts;
 import dev.drover.model.fact.DeferredDisplacement;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
@@ -34,6 +42,7 @@ import java.util.function.Consumer;
 public final class Scheduler {
   private final RuleEngine rules;
   private final OptionDefaults defaults;
+  private final @Nullable Consumer<DecisionFacts> observer;
 
   /**
    * Creates a scheduler for one set of rules.
@@ -41,8 +50,19 @@ public final class Scheduler {
    * @param defaults the values of options that are not configured
    */
   public Scheduler(RuleEngine rules, OptionDefaults defaults) {
+    this(rules, defaults, null);
+  }
+
+  private Scheduler(
+      RuleEngine rules, OptionDefaults defaults, @Nullable Consumer<DecisionFacts> observer) {
     this.rules = rules;
     this.defaults = defaults;
+    this.observer = observer;
+  }
+
+  /** Returns a scheduler that decides alike, and passes the facts of each decision on. */
+  public Scheduler observedBy(Consumer<DecisionFacts> newObserver) {
+    return new Scheduler(rules, defaults, newObserver);
   }
 
   public RuleEngine rules() {
@@ -81,7 +101,7 @@ public final class Scheduler {
   }
 
   private FinishedDecision decide(ClusterState state, Instant now, DecisionDetail detail) {
-    FinishedDecision finished = runStages(state, now, detail, session -> {});
+    FinishedDecision finished = runStages(state, now, detail, this::notifyObserver);
     Decision decision = finished.decision();
     if (detail == DecisionDetail.DERIVATIONS) {
       decision =
@@ -91,9 +111,49 @@ public final class Scheduler {
     return finished.withDecision(addReports(decision, state, now));
   }
 
+  private void notifyObserver(DecisionStages stages) {
+    if (observer != null) {
+      observer.accept(stages.readFacts());
+    }
+  }
+
+  /** Decides, and returns all facts of the decision. */
+  public DecisionFacts inspect(ClusterState state, Instant now) {
+    return read(state, now, DecisionStages::readFacts);
+  }
+
+  /** Decides, and returns the facts that the rules of a stage up to {@code 8-verify} have seen. */
+  public DecisionFacts inspect(ClusterState state, Instant now, String stage) {
+    if (!stage.equals(StageNames.VERIFY)) {
+      return read(
+          state,
+          now,
+          stages -> stages.readFacts().withFacts(stages.session().factsSeenBy(stage), List.of()));
+    }
+    try (RuleSession checks = rules.checks().openSession()) {
+      checks.insertAll(factsForChecks(state, now, List.of()));
+      checks.fireStage(StageNames.VERIFY);
+      return inspect(state, now).withFacts(checks.facts(Object.class), checks.conclusions());
+    }
+  }
+
+  private DecisionFacts read(
+      ClusterState state, Instant now, Function<DecisionStages, DecisionFacts> reader) {
+    List<DecisionFacts> result = new ArrayList<>();
+    runStages(state, now, DecisionDetail.ACTIONS, stages -> result.add(reader.apply(stages)));
+    return result.get(0);
+  }
+
+  private List<String> reviewRules(ClusterState state, Instant now) {
+    return hasOwnRules()
+        ? new DecisionReviewer(rules)
+            .review(inspect(state, now)).stream().map(RuleWarning::toString).toList()
+        : List.of();
+  }
+
   /** Adds the checks and the explanation, which run the rules again when they are asked. */
   Decision addReports(Decision decision, ClusterState state, Instant now) {
-    CheckRunner checks = new CheckRunner(rules, reported -> factsForChecks(state, now, reported));
+    CheckRunner checks = new CheckRunner(rules, reported -> factsForChecks(state, now, reported), () -> reviewRules(state, now));
     return OnDemandExplanation.addTo(
         decision.withChecks(checks), state, new TracerAtTime(this, now));
   }
@@ -106,7 +166,7 @@ public final class Scheduler {
             state,
             now,
             DecisionDetail.ACTIONS,
-            session -> facts.addAll(session.facts(Object.class)));
+            stages -> facts.addAll(stages.session().facts(Object.class)));
     return CheckFacts.addTo(facts, state, finished.input(), now);
   }
 
@@ -115,10 +175,10 @@ public final class Scheduler {
    * run a second time if that knowledge leads to other places. They also run again if a resource
    * that waits would displace another one.
    *
-   * @param reader gets the session after its last stage
+   * @param reader gets the stages after the last one has run
    */
   private FinishedDecision runStages(
-      ClusterState state, Instant now, DecisionDetail detail, Consumer<RuleSession> reader) {
+      ClusterState state, Instant now, DecisionDetail detail, Consumer<DecisionStages> reader) {
     Prerequisites known = Prerequisites.UNKNOWN;
     DeferredDisplacements deferred = DeferredDisplacements.NONE;
     boolean mayDefer = true;
@@ -126,7 +186,7 @@ public final class Scheduler {
       try (RuleSession session = rules.openSession()) {
         DecisionStages stages =
             new DecisionStages(
-                new DecisionInput(state, now, defaults), state, now, session, detail);
+                new DecisionInput(state, now, defaults), state, now, session, detail, hasOwnRules());
         try {
           Conclusions conclusions = stages.run(known, deferred);
           Optional<Prerequisites> overlooked =
@@ -141,7 +201,7 @@ public final class Scheduler {
           } else if (!deferred.arePlacedAlikeIn(session)) {
             deferred = DeferredDisplacements.NONE;
           } else {
-            reader.accept(session);
+            reader.accept(stages);
             return stages.finish(conclusions);
           }
         } catch (RuntimeException error) {
@@ -171,7 +231,7 @@ public final class Scheduler {
     @Override
     public DecisionTrace trace(ClusterState state) {
       FinishedDecision finished =
-          scheduler.runStages(state, now, DecisionDetail.DERIVATIONS, session -> {});
+          scheduler.runStages(state, now, DecisionDetail.DERIVATIONS, stages -> {});
       return new DecisionTrace(
           state,
           now,

@@ -1,5 +1,8 @@
 package dev.drover.cli.common;
 
+import dev.drover.format.ShellCommand;
+import dev.drover.rules.source.RuleCatalogue;
+import java.util.function.Function;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.RuleCoverage;
 import dev.drover.rules.RuleEngine;
@@ -16,8 +19,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the author of rules, after each result of {@code --watch}, what is probably wrong with
- * them: the warnings of {@code rules check}, and the rules that never fired.
+ * Tells the author of rules, after tests and after each result of {@code --watch}, what is probably
+ * wrong with them: the warnings of {@code rules check}, and the rules that never fired.
  */
 public final class RuleReview {
   /** A watched command is created anew from its arguments, so nothing else can be passed to it. */
@@ -53,18 +56,30 @@ public final class RuleReview {
   }
 
   private RuleEngine load() {
+    Recording started = startRecording(RuleCoverage::new);
+    return started.own.isEmpty()
+        ? RuleEngine.load(folder)
+        : RuleEngine.loadWithCoverage(folder, started.coverage);
+  }
+
+  /** Uses the coverage of rules that the caller loads. */
+  public void use(RuleCoverage coverage) {
+    startRecording(own -> coverage);
+  }
+
+  private Recording startRecording(Function<List<RuleDescription>, RuleCoverage> coverage) {
     RuleFolder rules = RuleFolder.read(folder);
-    List<RuleDescription> own = UnfiredRules.findOwn(rules, BuiltInRules.read());
-    RuleCoverage coverage = new RuleCoverage(own);
-    recording = new Recording(rules, own, coverage);
-    return own.isEmpty() ? RuleEngine.load(folder) : RuleEngine.loadWithCoverage(folder, coverage);
+    List<RuleDescription> own = RuleCatalogue.of(rules).rulesNotIn(BuiltInRules.read());
+    Recording started = new Recording(rules, own, coverage.apply(own));
+    recording = started;
+    return started;
   }
 
   /**
    * Prints the review.
    *
    * @param clusters those in which the rules ran; empty if they are not known
-   * @param canRunChecks whether the checks of {@code verify} count, which only tests run
+   * @param canRunChecks whether the stages that only report count, which only tests run
    */
   public void print(List<ClusterState> clusters, boolean canRunChecks, PrintWriter err) {
     try {
@@ -79,25 +94,45 @@ public final class RuleReview {
     err.flush();
   }
 
-  private void printUnfiredRules(boolean canRunChecks, PrintWriter err) {
+  /** Warns of the user's rules that never fired, and returns their number. */
+  public int printUnfiredRules(boolean canRunChecks, PrintWriter err) {
     Recording recorded = recording;
     if (recorded == null) {
-      return;
+      return 0;
     }
     List<RuleDescription> unfired =
         recorded.own.stream()
-            .filter(rule -> !rule.stage().equals(StageNames.DIAGNOSE))
-            .filter(rule -> canRunChecks || !rule.stage().equals(StageNames.VERIFY))
+            .filter(rule -> canRunChecks || !StageNames.onlyReports(rule.stage()))
             .filter(rule -> !recorded.coverage.hasFired(rule))
             .toList();
     if (!unfired.isEmpty()) {
       Diagnostics.warning(
           err,
-          "%d of your rules never fired:%n%s"
+          "%d of your rules never fired:%n%s%nhint: %s"
               .formatted(
                   unfired.size(),
                   UnfiredRules.describe(unfired, recorded.rules, recorded.coverage)
-                      .stripTrailing()));
+                      .stripTrailing(),
+                  adviseOn(unfired.get(0))));
     }
+    return unfired.size();
+  }
+
+  private String adviseOn(RuleDescription rule) {
+    return rule.stage().equals(StageNames.DIAGNOSE)
+        ? "no scenario runs this stage, so add a rule example"
+        : "each rule needs a scenario in which it fires; to see the facts that came closest, run `drover inspect rule %s FILE --rules %s`"
+            .formatted(ShellCommand.quote(rule.name()), ShellCommand.quote(folder.toString()));
+  }
+
+  /** Returns the user's rules that have fired in a decision. */
+  public List<RuleDescription> firedRules() {
+    Recording recorded = recording;
+    return recorded == null
+        ? List.of()
+        : recorded.own.stream()
+            .filter(rule -> !StageNames.onlyReports(rule.stage()))
+            .filter(recorded.coverage::hasFired)
+            .toList();
   }
 }

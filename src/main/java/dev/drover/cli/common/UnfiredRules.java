@@ -19,13 +19,8 @@ public final class UnfiredRules {
 
   /** Returns the rules that a user has added or edited, except those that only a daemon runs. */
   public static List<RuleDescription> findOwn(RuleFolder rules, RuleFolder builtIn) {
-    Set<String> builtInTexts =
-        RuleCatalogue.of(builtIn).rules().stream()
-            .map(RuleDescription::text)
-            .collect(Collectors.toSet());
-    return RuleCatalogue.of(rules).rules().stream()
+    return RuleCatalogue.of(rules).rulesNotIn(builtIn).stream()
         .filter(rule -> !rule.stage().equals(StageNames.DIAGNOSE))
-        .filter(rule -> !builtInTexts.contains(rule.text()))
         .toList();
   }
 

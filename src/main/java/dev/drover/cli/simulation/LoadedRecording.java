@@ -1,5 +1,6 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.cli.common.ObservedRules;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.RecordingReplay;
 import dev.drover.cli.common.RuleWarnings;
@@ -52,6 +53,10 @@ record LoadedRecording(Recording recording, Scheduler scheduler, StoredRules rec
               .formatted(recording.summary().id()));
     }
     return new LoadedRecording(recording, replay.scheduler(recording), replay.rulesOf(recording));
+  }
+
+  LoadedRecording observedBy(ObservedRules observer) {
+    return new LoadedRecording(recording, observer.observe(scheduler), recordedRules);
   }
 
   Instant time() {

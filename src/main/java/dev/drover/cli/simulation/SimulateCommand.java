@@ -1,5 +1,6 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.cli.common.ObservedRules;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Highlighter;
@@ -204,6 +205,8 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
 
   @Spec private CommandSpec spec;
 
+  private final ObservedRules observed = new ObservedRules();
+
   /**
    * A date that replaces the current time.
    *
@@ -236,6 +239,15 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
 
   @Override
   public Integer call() throws IOException, InputException {
+    int exitCode = run();
+    spec.commandLine().getOut().flush();
+    boolean hasWarnings = observed.print(spec.commandLine().getErr()) > 0;
+    return isStrict && hasWarnings && exitCode == ExitCode.OK.number()
+        ? ExitCode.EXPECTATION_FAILED.number()
+        : exitCode;
+  }
+
+  private int run() throws IOException, InputException {
     if (simulate && planOnly) {
       throw new UsageException("`--simulate` cannot be used with `--run`");
     }
@@ -315,7 +327,8 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
     if (scenarioFile != null) {
       return ExitCode.ofCheck(new RecordedScenario(loaded, scenarioFile).save(rulesFolder, out));
     }
-    SimulationRunner.Result result = createRunner(loaded::scheduler).simulate(loaded, whyArguments);
+    SimulationRunner.Result result =
+        createRunner(loaded::scheduler).simulate(loaded.observedBy(observed), whyArguments);
     print(result, UnaryOperator.identity());
     saveOptions.save(result, state -> loaded.scheduler().withDigests(state, loaded.time()));
     return ExitCode.OK.number();
@@ -339,7 +352,7 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
   private int simulate(List<Path> files, Supplier<Scheduler> scheduler, UnpackedArchives archives)
       throws IOException, InputException {
     PrintWriter out = spec.commandLine().getOut();
-    SimulationRunner runner = createRunner(scheduler);
+    SimulationRunner runner = createRunner(observed.observe(scheduler));
     if (profile) {
       return new SchedulingBenchmark(
               scheduler.get(), repeat, Duration.ofSeconds(warmUpSeconds), fixedTime)
@@ -422,7 +435,9 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
     PrintWriter err = spec.commandLine().getErr();
     result.warnings().forEach(warning -> Diagnostics.warning(err, withArchiveNames.apply(warning)));
     if (outputFormat == SimulationFormat.TEXT) {
-      result.clusterWarnings().forEach(line -> Diagnostics.warning(err, line));
+      result.clusterWarnings().stream()
+          .filter(line -> !observed.hasWarning(line))
+          .forEach(line -> Diagnostics.warning(err, line));
     }
   }
 

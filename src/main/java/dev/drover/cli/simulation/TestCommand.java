@@ -1,5 +1,11 @@
 package dev.drover.cli.simulation;
 
+import java.util.HashSet;
+import java.util.Set;
+import java.util.Map;
+import dev.drover.rules.check.LikelyMistakes;
+import dev.drover.cli.common.ObservedRules;
+import dev.drover.cli.common.RuleReview;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
@@ -69,7 +75,7 @@ public final class TestCommand implements Callable<Integer> {
   @Option(
       names = "--strict",
       description =
-          "Exit with 1 if there are warnings about the policy, or about a test that does not check what it says.")
+          "Exit with 1 if there are warnings about the rules, such as one that never fired, or about a test that does not check what it says.")
   private boolean isStrict;
 
   @Option(
@@ -134,19 +140,19 @@ public final class TestCommand implements Callable<Integer> {
       return ExitCode.OK.number();
     }
     RuleCoverage coverage = new RuleCoverage();
-    Supplier<Scheduler> scheduler =
-        showCoverage
-            ? () -> SchedulerLoader.createWithCoverage(rules, coverage, err)
-            : SchedulerLoader.loadInBackground(rulesFolder, err);
-    ExitCode exitCode = suite.run(scheduler, () -> false).orElseThrow();
+    RuleReview review = new RuleReview(rules);
+    ObservedRules observed = new ObservedRules();
+    Supplier<Scheduler> scheduler = loadScheduler(rules, coverage, review, err);
+    ExitCode exitCode = suite.run(observed.observe(scheduler), () -> false).orElseThrow();
     UnusedFiles.find(tests, rules, suite.sources())
         .forEach(unused -> Diagnostics.warning(err, unused.toString()));
-    if (Policy.isAt(rules) && exitCode != ExitCode.BAD_DATA) {
-      int warnings = RuleWarnings.print(rules, err);
-      if (!suite.clusters().isEmpty()) {
-        warnings += RuleWarnings.printUnknownNames(rules, suite.clusters(), err);
+    if (exitCode != ExitCode.BAD_DATA) {
+      int warnings =
+          Policy.isAt(rules) ? reviewPolicy(rules, suite, review, observed, err) : observed.print(err);
+      if (isStrict && warnings > 0) {
+        out.println("FAILED: `--strict` allows no warnings about the rules");
+        exitCode = ExitCode.EXPECTATION_FAILED;
       }
-      exitCode = isStrict && warnings > 0 ? ExitCode.EXPECTATION_FAILED : exitCode;
     }
     if (showCoverage) {
       CoverageReport report = CoverageReport.of(coverage, rules, shippedRules);
@@ -159,6 +165,55 @@ public final class TestCommand implements Callable<Integer> {
     }
     out.flush();
     return exitCode.number();
+  }
+
+  private Supplier<Scheduler> loadScheduler(
+      Path rules, RuleCoverage coverage, RuleReview review, PrintWriter err) {
+    if (showCoverage) {
+      return () -> {
+        review.use(coverage);
+        return SchedulerLoader.createWithCoverage(rules, coverage, err);
+      };
+    }
+    return Policy.isAt(rules)
+        ? review.observe(() -> SchedulerLoader.loadInBackground(rules, err))
+        : SchedulerLoader.loadInBackground(rulesFolder, err);
+  }
+
+  /** Prints the warnings about a policy, and returns their number. */
+  private int reviewPolicy(
+      Path policy, TestSuite suite, RuleReview review, ObservedRules observed, PrintWriter err)
+      throws IOException, InputException {
+    LikelyMistakes mistakes = LikelyMistakes.find(policy, Map.of());
+    mistakes.describe().forEach(warning -> Diagnostics.warning(err, warning));
+    int warnings = mistakes.describe().size();
+    if (!suite.clusters().isEmpty()) {
+      warnings += RuleWarnings.printUnknownNames(policy, suite.clusters(), err);
+    }
+    // A mistake in the text of a rule is usually the cause of what the rule did.
+    mistakes.inRules().forEach(mistake -> observed.forget(mistake.rule()));
+    warnings += observed.print(err);
+    if (runsAllTestsOf(policy, suite)) {
+      warnings += review.printUnfiredRules(true, err);
+      warnings += observed.printRulesWithoutConclusion(review.firedRules(), err);
+    }
+    return warnings;
+  }
+
+  /** If a policy contains no tests, whole directories elsewhere count as its tests. */
+  private boolean runsAllTestsOf(Path policy, TestSuite suite) throws IOException, InputException {
+    if (!tags.isEmpty() || !paths.stream().allMatch(Files::exists)) {
+      return false;
+    }
+    if (!TestFiles.existBelow(policy)) {
+      return paths.stream().allMatch(Files::isDirectory);
+    }
+    Set<Path> run = new HashSet<>();
+    for (Path file : suite.testFiles()) {
+      run.add(file.toAbsolutePath().normalize());
+    }
+    return TestFiles.find(List.of(policy)).stream()
+        .allMatch(file -> run.contains(file.toAbsolutePath().normalize()));
   }
 
   /** Lets a policy's directory name both its rules and its tests, if the user names only one. */

@@ -108,6 +108,11 @@ final class TestSuite {
         .collect(Collectors.toSet());
   }
 
+  /** Returns the files with scenarios or rule examples. */
+  List<Path> testFiles() {
+    return Stream.concat(files.keySet().stream(), exampleFiles.stream()).toList();
+  }
+
   /** Returns the cluster with which each test begins. */
   List<ClusterState> clusters() {
     return files.values().stream()

@@ -1,5 +1,6 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.cli.common.ObservedRules;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.RuleReview;
@@ -23,6 +24,8 @@ final class TestWatch {
   private final WatchLoop loop;
   private final PrintWriter err;
   private final RuleReview review;
+
+  private ObservedRules observed = new ObservedRules();
 
   /** Null until the current rules were loaded. */
   private @Nullable Scheduler scheduler;
@@ -48,6 +51,7 @@ final class TestWatch {
     suite.forgetFiles(changed);
     if (changed.stream().anyMatch(TestWatch::affectsRules)) {
       scheduler = null;
+      observed = new ObservedRules();
       suite.forgetResults();
     }
   }
@@ -64,6 +68,7 @@ final class TestWatch {
               .filter(code -> code != ExitCode.BAD_DATA)
               .isPresent();
       if (hasResult) {
+        observed.print(err);
         review.print(suite.clusters(), true, err);
       }
     } catch (InputException | IOException | RuntimeException failure) {
@@ -77,7 +82,7 @@ final class TestWatch {
     loop.alsoWatch(suite.sources());
     Scheduler loaded =
         scheduler == null
-            ? review.observe(() -> SchedulerLoader.loadInBackground(rules, err).get())
+            ? observed.observe(review.observe(() -> SchedulerLoader.loadInBackground(rules, err).get()))
             : scheduler;
     scheduler = loaded;
     return loaded;

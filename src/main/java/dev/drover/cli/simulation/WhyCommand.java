@@ -1,5 +1,6 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.cli.common.ObservedRules;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.HistoryReport;
@@ -119,6 +120,8 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
 
   @Spec private CommandSpec spec;
 
+  private final ObservedRules observed = new ObservedRules();
+
   @Override
   public List<Path> watchedInputs() {
     return new ScenarioSelection().takeLines(Stream.ofNullable(file).toList());
@@ -131,6 +134,12 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
 
   @Override
   public Integer call() throws IOException, InputException {
+    int exitCode = run();
+    observed.print(spec.commandLine().getErr());
+    return exitCode;
+  }
+
+  private int run() throws IOException, InputException {
     Path input = file;
     if (at != null && !at.matches("[+-]?\\d{1,9}")) {
       return explainPastDecision(at);
@@ -196,7 +205,7 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
             () ->
                 explanationOf(
                     forOutput(
-                        loaded.scheduler().decide(loaded.recording().state(), loaded.time()),
+                        observed.observe(loaded.scheduler()).decide(loaded.recording().state(), loaded.time()),
                         List.of())));
     if (output.isJson()) {
       print(
@@ -252,7 +261,7 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
   private int explain(Path input, UnpackedArchives archives) throws IOException, InputException {
     SimulationInput simulationInput = selection.readOne(input);
     Scheduler scheduler =
-        SchedulerLoader.loadInBackground(rulesFolder, spec.commandLine().getErr()).get();
+        observed.observe(SchedulerLoader.loadInBackground(rulesFolder, spec.commandLine().getErr()).get());
     StatePositionFinder unpacked = StatePositionReader.read(input, simulationInput);
     StatePositionFinder positions =
         reference -> unpacked.find(reference).map(archives::withArchiveNames);

@@ -30,6 +30,11 @@ public interface ConfigurationChecks {
     return Optional.empty();
   }
 
+  /** Returns the warnings about a user's rules that have no effect in the decision. */
+  default List<String> reviewRules() {
+    return List.of();
+  }
+
   /** Whether a rule of this name is known to take part in the decision. */
   default boolean hasRule(String name) {
     return false;

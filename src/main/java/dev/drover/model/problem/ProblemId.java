@@ -90,6 +90,7 @@ public enum ProblemId {
   RULES_OUTDATED,
   SAFETY_RULE_DISABLED,
   REPLACED_RULE_CHANGED,
+  RULE_GAP,
 
   // Only in predictions
   NO_RECOVERY,

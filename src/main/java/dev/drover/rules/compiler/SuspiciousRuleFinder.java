@@ -52,6 +52,7 @@ public final class SuspiciousRuleFinder {
     problems.addAll(factFlow.findMisplacedRules());
     problems.addAll(new EndlessRuleCheck(rules).check());
     rules.forEach(rule -> problems.addAll(SwappedArgumentCheck.check(rule)));
+    rules.forEach(rule -> problems.addAll(DurationAsTimeCheck.check(rule)));
     Set<String> builtInNames =
         Stream.concat(
                 shippedRules.stream().map(RuleOutline::name),
@@ -108,8 +109,7 @@ public final class SuspiciousRuleFinder {
   }
 
   /**
-   * Reads the rules of a directory, and checks their names of options, orders of text and discarded
-   * facts.
+   * Reads the rules of a directory, and checks what needs more than their outlines.
    *
    * @param problems receives the problems
    */
@@ -123,6 +123,8 @@ public final class SuspiciousRuleFinder {
           problems.addAll(TextOrderCheck.check(file, parsed, vocabulary));
           problems.addAll(LateFailureCheck.check(file, parsed, vocabulary));
           problems.addAll(DiscardedFactCheck.check(file, parsed, vocabulary));
+          problems.addAll(ImpossibleConditionCheck.check(file, parsed, vocabulary));
+          problems.addAll(DurationAsTimeCheck.check(file, parsed, vocabulary));
           outlines.addAll(RuleOutline.read(file, parsed, vocabulary));
         });
     return outlines;

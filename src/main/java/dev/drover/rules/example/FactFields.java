@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the fields of facts, and the values of those that an example omits. */
-final class FactFields {
+public final class FactFields {
   /** Fields whose default is the value of another field. */
   private static final Map<String, String> DEFAULT_FROM_FIELD =
       Map.of(
@@ -54,7 +54,7 @@ final class FactFields {
   }
 
   /** Returns the values of a record by the names of its fields; none for other objects. */
-  static Map<String, @Nullable Object> valuesOf(Object fact) {
+  public static Map<String, @Nullable Object> valuesOf(Object fact) {
     Map<String, @Nullable Object> values = new LinkedHashMap<>();
     if (fact instanceof Record) {
       for (RecordComponent field : fact.getClass().getRecordComponents()) {

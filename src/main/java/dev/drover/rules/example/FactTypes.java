@@ -9,23 +9,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Finds the classes of the facts that an example can name. */
-final class FactTypes {
+/** Finds the classes of the facts that rules can name. */
+public final class FactTypes {
   private static final FactCatalogue CATALOGUE = FactCatalogue.load();
 
   private final Map<String, Class<?>> declared;
 
-  FactTypes(RuleEngine rules) {
+  public FactTypes(RuleEngine rules) {
     declared = rules.declaredFacts();
   }
 
   /** Finds a fact. One that the rules declare hides a built-in one, as it does in the rules. */
-  Optional<Class<?>> find(String name) {
+  public Optional<Class<?>> find(String name) {
     return Optional.<Class<?>>ofNullable(declared.get(name))
         .or(() -> CATALOGUE.find(name).filter(fact -> !name.isEmpty()).map(FactTypes::load));
   }
 
-  Set<String> names() {
+  public Set<String> names() {
     Set<String> names = new TreeSet<>(declared.keySet());
     CATALOGUE.facts().forEach(fact -> names.add(fact.name()));
     return names;

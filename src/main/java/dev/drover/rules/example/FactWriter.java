@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a fact as {@link FactReader} reads it, so that an author can copy it into an example. */
-final class FactWriter {
+public final class FactWriter {
   private FactWriter() {}
 
   /** Returns a fact on one line, without the fields that have their default. */
@@ -19,7 +19,8 @@ final class FactWriter {
     return fact.getClass().getSimpleName() + ": " + writeValue(fact);
   }
 
-  private static String writeValue(@Nullable Object value) {
+  /** Returns the value of a field on one line. */
+  public static String writeValue(@Nullable Object value) {
     if (value instanceof Record fact && !(value instanceof Score)) {
       return writeValue(findStatedFields(fact));
     }

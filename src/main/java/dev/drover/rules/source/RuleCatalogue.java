@@ -104,6 +104,12 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
     return rules.stream().flatMap(rule -> rule.checkIds().stream()).collect(Collectors.toSet());
   }
 
+  /** Returns the rules whose text another directory lacks. */
+  public List<RuleDescription> rulesNotIn(RuleFolder other) {
+    Set<String> texts = of(other).rules.stream().map(RuleDescription::text).collect(Collectors.toSet());
+    return rules.stream().filter(rule -> !texts.contains(rule.text())).toList();
+  }
+
   /** Finds a rule by its name. */
   public Optional<RuleDescription> find(String name) {
     return rules.stream().filter(rule -> rule.name().equals(name)).findFirst();

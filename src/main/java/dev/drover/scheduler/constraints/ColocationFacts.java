@@ -157,4 +157,22 @@ public final class ColocationFacts {
               common.constraint().influence()));
     }
   }
+
+  /** Returns the pair that rules concluded a colocation from. */
+  public static ColocationPair pairOf(Colocation colocation) {
+    return new ColocationPair(
+        colocation.id(),
+        colocation.dependent(),
+        colocation.dependentRole(),
+        colocation.primary(),
+        colocation.primaryRole(),
+        colocation.nodeAttribute(),
+        colocation.score(),
+        colocation.influence());
+  }
+
+  /** Returns whether a colocation counts as the conclusion from a configured pair. */
+  public static boolean isConcludedFrom(Colocation colocation, ColocationPair pair) {
+    return pairOf(colocation).equals(pairOf(pair.withInfluence(colocation.influence())));
+  }
 }

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.reports;
 
+import java.util.stream.Collectors;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.LeaderCommandContext;
@@ -88,11 +89,20 @@ public final class ExplanationHandler {
                         explanation,
                         ConfigurationTextReader.positions(
                             snapshot.configurationName(), snapshot.configurationText()),
-                        command.form())))
+                        command.form())
+                        + describeRuleWarnings(command, decision)))
         .orElseGet(
             () ->
                 CommandResponse.invalid(
                     SubjectExplanationReport.unknownSubject(
                         command.subject(), decision.assessment())));
+  }
+
+  private static String describeRuleWarnings(ExplainSubject command, Decision decision) {
+    return command.form() == ReportForm.JSON
+        ? ""
+        : decision.checks().reviewRules().stream()
+            .map(warning -> "\nwarning: " + warning + "\n")
+            .collect(Collectors.joining());
   }
 }
