@@ -51,6 +51,8 @@ final class ExpectedOutputs {
       explore: violation in
       stonith confirm: done
       history: by node
+      inspect facts: of the type Active
+      inspect rule: Decision
       policy diff: would change
       resource group list: site
       migrate prepare: Created

@@ -32,7 +32,7 @@ class ManualExamplesTest {
 
   private static final Pattern OFFLINE_EXAMPLE =
       Pattern.compile(
-          "\\$ drover (simulate|explore|test|rules|policy init|config convert|why \\S+) .*");
+          "\\$ drover (simulate|inspect|explore|test|rules|policy init|config convert|why \\S+) .*");
 
   /**
    * A command in a code block.

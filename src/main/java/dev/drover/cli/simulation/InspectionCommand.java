@@ -1,5 +1,8 @@
 package dev.drover.cli.simulation;
 
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Parameters;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.OutputOption;
@@ -49,6 +52,14 @@ abstract class InspectionCommand implements Callable<Integer>, Watchable {
 
   private static final int MAX_LISTED_DECISIONS = 12;
 
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "FILE",
+      description =
+          "A scenario, a feature, a cluster file, a CIB or a recording; with `--at`, also a report (default: the running cluster).")
+  private @Nullable Path file;
+
   @Mixin private InspectionInput input = new InspectionInput();
 
   @Mixin private OutputOption output = new OutputOption();
@@ -73,7 +84,7 @@ abstract class InspectionCommand implements Callable<Integer>, Watchable {
 
   @Override
   public List<Path> watchedInputs() {
-    return input.watchedInputs();
+    return new ScenarioSelection().takeLines(Stream.ofNullable(file).toList());
   }
 
   @Override
@@ -83,7 +94,7 @@ abstract class InspectionCommand implements Callable<Integer>, Watchable {
 
   @Override
   public Integer call() throws IOException, InputException {
-    Decisions decisions = input.read(spec);
+    Decisions decisions = input.read(file, spec);
     Function<InspectedDecision, Report> examine = prepare(decisions);
     List<InspectedDecision> occurrences = new ArrayList<>();
     InspectedDecision shown = decisions.selected().get(0);

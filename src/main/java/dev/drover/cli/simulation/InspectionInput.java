@@ -47,14 +47,6 @@ final class InspectionInput {
 
   private record Moment(ClusterState state, Instant time, List<String> members) {}
 
-  @Parameters(
-      index = "1",
-      arity = "0..1",
-      paramLabel = "FILE",
-      description =
-          "A scenario, a feature, a cluster file, a CIB or a recording; with `--at`, also a report (default: the running cluster).")
-  private @Nullable Path file;
-
   @Option(
       names = "--at",
       paramLabel = "STEP|TIME|ID",
@@ -80,17 +72,12 @@ final class InspectionInput {
 
   @Mixin private SiteOption site = new SiteOption();
 
-  List<Path> watchedInputs() {
-    return new ScenarioSelection().takeLines(Stream.ofNullable(file).toList());
-  }
-
   Optional<Path> rulesFolder() {
     return Optional.ofNullable(rulesFolder);
   }
 
   /** Reads the input, and simulates it if it is a scenario. */
-  Decisions read(CommandSpec spec) throws IOException, InputException {
-    Path input = file;
+  Decisions read(@Nullable Path input, CommandSpec spec) throws IOException, InputException {
     Integer step = at != null && at.matches("[+-]?\\d{1,9}") ? Integer.valueOf(at) : null;
     if (step == null && (input == null || at != null)) {
       try (OpenHistory history = OpenHistory.open(input, site, true, spec)) {

@@ -170,10 +170,8 @@ class RuleExampleCommandTest {
   }
 
   @Test
-  void countsForCoverageAndHasNoTags() throws IOException {
-    assertThat(test(EXAMPLE, "--coverage"))
-        .contains("2 of 3 rules never fired")
-        .doesNotContain(": Hot nodes\n");
+  void doesNotCountForCoverageAndHasNoTags() throws IOException {
+    assertThat(test(EXAMPLE, "--coverage")).contains("3 of 3 rules never fired", ": Hot nodes\n");
     assertThat(test(EXAMPLE, "--tags", "not @slow")).startsWith("0\n1 rule example passed");
     assertThat(test(EXAMPLE, "--tags", "@slow")).startsWith("65\n");
   }

@@ -179,6 +179,16 @@ class RecordingCommandsTest {
   }
 
   @Test
+  void inspectorReadsARecordedDecision() throws IOException {
+    String id = failover().summary().id();
+    assertThat(run(0, "inspect", "rule", "A suspect node is unclean", data, "--at", id))
+        .contains("Recording " + id, "concludes Unclean: {node: ");
+    assertThat(run(0, "inspect", "facts", "NodeAttribute", fileOf(failover())))
+        .contains("licence_key")
+        .doesNotContain(Setup.PASSWORD);
+  }
+
+  @Test
   void savedScenarioPassesAndHasNoSecrets() throws IOException {
     Path scenario = folder.resolve("night.yaml");
     assertThat(run(0, "simulate", fileOf(failover())))
