@@ -11,6 +11,7 @@ import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterMemory;
+import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.OperationResult;
@@ -48,6 +49,11 @@ final class HandoverEnforcer {
   /** The waits that the events have announced. */
   private Set<EventLine> announced = Set.of();
 
+  /** What the latest update began with. If that is still the state, the update changed nothing. */
+  private @Nullable ClusterState updatedState;
+
+  private Instant updateTime = Instant.MIN;
+
   HandoverEnforcer(WorkingState current, Runnable requestPlan) {
     this.current = current;
     this.requestPlan = requestPlan;
@@ -63,6 +69,7 @@ final class HandoverEnforcer {
     Configuration former = configuration;
     configuration = current.state().configuration();
     signers = SignerConfig.in(configuration);
+    updatedState = null;
     change(
         (signer, record) -> {
           if (before.stream().noneMatch(old -> old.resource().equals(signer.resource()))) {
@@ -80,7 +87,13 @@ final class HandoverEnforcer {
   }
 
   /** Records what has changed in the state. */
+  @SuppressWarnings("ReferenceEquality") // most calls find the very same state again
   void update(Instant now) {
+    if (current.state() == updatedState && now.equals(updateTime)) {
+      return;
+    }
+    updatedState = current.state();
+    updateTime = now;
     change((signer, record) -> SignerRecords.update(record, signer, current.state(), now), now);
   }
 

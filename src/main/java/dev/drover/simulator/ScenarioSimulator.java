@@ -16,6 +16,7 @@ import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.StepReport.ExpectationResult;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.MachineSnapshot;
+import dev.drover.simulator.cluster.NetworkFaults;
 import dev.drover.simulator.cluster.PairObstacle;
 import dev.drover.simulator.cluster.Partition;
 import dev.drover.simulator.cluster.PerformedAction;
@@ -171,6 +172,7 @@ public final class ScenarioSimulator {
     return Stream.of(
             world.faults().describe(),
             world.checks().describeResults(),
+            new NetworkFaults(world).describe(),
             world.chainEvents().stream().map(ChainEvent::description).toList())
         .flatMap(List::stream)
         .toList();

@@ -3,10 +3,8 @@ package dev.drover.simulator.exploration;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
-import dev.drover.simulator.cluster.DetectionDelay;
 import dev.drover.simulator.cluster.PairObstacle;
 import dev.drover.simulator.cluster.SimulatedCheckRunner.ActiveCheck;
-import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,16 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param pairWait why a member of a pair waits for an operator; null if none does
  * @param ignoredObstacles where a pair would have waited, although the simulation has continued
  * @param slowChecks the checks whose values are far behind
- * @param detectionDelay how much longer a real cluster takes to notice the fault
  */
 record EndState(
     List<ActiveCheck> sickChecks,
     @Nullable PairObstacle pairWait,
     List<PairObstacle> ignoredObstacles,
-    List<ActiveCheck> slowChecks,
-    Duration detectionDelay) {
+    List<ActiveCheck> slowChecks) {
   /** The end of a simulation without sick checks, in which no pair has to wait. */
-  static final EndState PLAIN = new EndState(List.of(), null, List.of(), List.of(), Duration.ZERO);
+  static final EndState PLAIN = new EndState(List.of(), null, List.of(), List.of());
 
   static EndState of(ScenarioSimulator simulator, FaultSequence faults, StepReport last) {
     boolean isSlow = faults.kinds().contains(Fault.Kind.SLOW_PROGRESS);
@@ -41,11 +37,7 @@ record EndState(
         simulator.takeIgnoredPairObstacles(),
         simulator.activeChecks().stream()
             .filter(check -> isSlow && SlowProgress.isBehind(check))
-            .toList(),
-        faults.kinds().contains(Fault.Kind.POWER_LOSS)
-                || faults.kinds().contains(Fault.Kind.NETWORK_LOSS)
-            ? DetectionDelay.of(last.configuration(), last.endTime())
-            : Duration.ZERO);
+            .toList());
   }
 
   /** A value that has stopped everywhere is no failure, if the nodes can compare it. */

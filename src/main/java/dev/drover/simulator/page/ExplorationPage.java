@@ -7,6 +7,7 @@ import dev.drover.simulator.exploration.Exploration;
 import dev.drover.simulator.exploration.FaultTable;
 import dev.drover.simulator.exploration.FaultTable.Row;
 import dev.drover.simulator.exploration.Finding;
+import dev.drover.simulator.report.OutageReport;
 import java.util.List;
 import java.util.Map;
 
@@ -41,7 +42,7 @@ public final class ExplorationPage {
     append(
         "p",
         exploration.result() == Exploration.Result.PASSED ? "sentence" : "sentence failed",
-        exploration.summary() + ".");
+        String.join(". ", exploration.conclusions()) + ".");
     appendList("Warnings", exploration.warnings());
     appendList("Not covered", exploration.coverage().gaps());
     for (Finding finding : exploration.findings()) {
@@ -54,6 +55,10 @@ public final class ExplorationPage {
             .append(escape(finding.saved().command()))
             .append("</code></p>\n");
       }
+    }
+    for (OutageReport.Section section : OutageReport.of(exploration.outages())) {
+      append("h2", "", section.title());
+      section.lines().forEach(line -> append("p", "", line));
     }
     appendTable(exploration.table());
     appendList("Assumptions", exploration.assumptions());

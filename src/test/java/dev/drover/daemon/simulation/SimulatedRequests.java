@@ -48,6 +48,9 @@ public final class SimulatedRequests {
   /** The services whose checks fail although they run. */
   public final Set<String> refusingServices = new HashSet<>();
 
+  /** Likewise, single checks, as {@code SERVICE CHECK}. */
+  public final Set<String> refusedChecks = new HashSet<>();
+
   /** The names of the checks of this node that fail. */
   public final Set<String> failingNodeChecks = new HashSet<>();
 
@@ -80,6 +83,9 @@ public final class SimulatedRequests {
 
   /** Whether they answer their clients with an error. */
   public boolean deniesPages;
+
+  /** Whether this machine is too busy to ask the services of others. */
+  public boolean neverEndsRequestsAsClient;
 
   /** How often checks have asked a service. */
   public int readCount;
@@ -125,6 +131,9 @@ public final class SimulatedRequests {
       return () -> {};
     }
     if (call.resource().contains("/" + ClientEndpoint.CHECK_NAME + "/")) {
+      if (neverEndsRequestsAsClient) {
+        return () -> {};
+      }
       return ResourceAgent.completeWithoutRunning(
           reaches(
                   ClusterFile.serviceOf(call.resource().replaceFirst("/.*", "")),
@@ -143,6 +152,7 @@ public final class SimulatedRequests {
       boolean answers =
           !isRefusing
               && !refusingServices.contains(service)
+              && !refusedChecks.contains(service + " " + checkNameOf(call))
               && services.state(service) != SimulatedServices.State.BROKEN;
       return ResourceAgent.completeWithoutRunning(
           answers
