@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
       "If it has none, show the first condition that failed, and the facts that came closest. Secrets are masked."
     },
     footer = {
-      "  drover inspect rule 'A resource counts as running where' cluster.yaml",
-      "  drover inspect rule 'A suspect node is unclean' web.feature --at 1"
+      "  drover inspect rule cluster-recheck-interval cluster.yaml",
+      "  drover inspect rule cluster-recheck-interval web.feature --at 1"
     })
 final class InspectRuleCommand extends InspectionCommand {
   private static final int MAX_LISTED_RULES = 10;

@@ -1,5 +1,6 @@
 package dev.drover.scheduler.review;
 
+import dev.drover.model.fact.Suspected;
 import dev.drover.model.NodeKind;
 import dev.drover.model.fact.Active;
 import dev.drover.model.fact.Blocked;
@@ -191,6 +192,9 @@ public final class RuleGapFinder {
         .forEach(node -> add(TrustedHistory.class, node, "this node", "nothing runs or fails there"));
 
     Set<String> accounted = session.values(Unclean.class, Unclean::node);
+    session.values(Suspected.class, Suspected::node).stream()
+        .filter(node -> !accounted.contains(node))
+        .forEach(node -> add(Unclean.class, node, "this suspect node", "it is not fenced"));
     accounted.addAll(session.values(ShutdownRequested.class, ShutdownRequested::node));
     accounted.addAll(session.values(InMaintenance.class, InMaintenance::node));
     accounted.addAll(session.values(NodeReturnAwaited.class, NodeReturnAwaited::node));
@@ -203,11 +207,11 @@ public final class RuleGapFinder {
       if (accounted.contains(member.node())) {
         continue;
       }
-      if (!member.isOnline() && !member.isExpectedDown() && busy.contains(member.node())) {
+      boolean answers = member.isMember() && member.isOnline();
+      if (!answers && !member.isExpectedDown() && busy.contains(member.node())) {
         add(Unclean.class, member.node(), "this lost node", "its services still count as running");
       }
-      if (member.isMember()
-          && member.isOnline()
+      if (answers
           && member.join().equals("member")
           && !online.contains(member.node())) {
         add(Online.class, member.node(), "this node", "it runs nothing although it has joined");

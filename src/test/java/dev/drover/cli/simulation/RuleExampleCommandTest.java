@@ -86,10 +86,10 @@ class RuleExampleCommandTest {
 
   /** Returns the exit code, and then the output without the directory and the duration. */
   private String test(String examples, String... options) throws IOException {
-    Files.writeString(tests.resolve("a.yaml"), examples);
+    Path file = Files.writeString(tests.resolve("a.yaml"), examples);
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text, true);
-    Stream<String> command = Stream.of("test", "--rules", policy.toString(), tests.toString());
+    Stream<String> command = Stream.of("test", "--rules", policy.toString(), file.toString());
     int exitCode =
         Drover.run(out, out, Stream.concat(command, Stream.of(options)).toArray(String[]::new));
     return exitCode

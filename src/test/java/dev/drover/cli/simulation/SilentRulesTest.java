@@ -113,7 +113,7 @@ class SilentRulesTest {
     Result result = run("simulate", "--timeline", write("s.yaml", SCENARIO), "--rules", folder);
 
     assertThat(result.err()).contains("a: no rule concludes `Failed` for the failure of db");
-    assertThat(result.out()).doesNotContain("stop db");
+    assertThat(result.out()).doesNotContain("start db");
   }
 
   @Test
