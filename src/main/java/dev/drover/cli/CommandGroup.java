@@ -23,7 +23,8 @@ record CommandGroup(String title, String names) {
           new CommandGroup("Manage resources and nodes", "resource node attribute ticket"),
           new CommandGroup("Configure a cluster", "config constraint property tag alert"),
           new CommandGroup("Fence nodes", "stonith drbd"),
-          new CommandGroup("Write, test and deploy rules", "rules simulate inspect explore test policy"),
+          new CommandGroup(
+              "Write, test and deploy rules", "rules simulate inspect explore test policy"),
           new CommandGroup("Other commands", "help generate-completion"));
   private static final List<CommandGroup> RESOURCE =
       List.of(

@@ -1,6 +1,5 @@
 package dev.drover.cli;
 
-import dev.drover.cli.simulation.InspectCommand;
 import dev.drover.change.InterruptionNotice;
 import dev.drover.cli.common.ClusterAccessBinding;
 import dev.drover.cli.common.ColorWriter;
@@ -32,6 +31,7 @@ import dev.drover.cli.policy.RulesCommand;
 import dev.drover.cli.setup.ClusterCommand;
 import dev.drover.cli.simulation.ExploreCommand;
 import dev.drover.cli.simulation.HistoryCommand;
+import dev.drover.cli.simulation.InspectCommand;
 import dev.drover.cli.simulation.SimulateCommand;
 import dev.drover.cli.simulation.TestCommand;
 import dev.drover.cli.simulation.WhyCommand;

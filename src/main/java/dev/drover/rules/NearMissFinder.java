@@ -23,7 +23,9 @@ import org.drools.model.constraints.AbstractSingleConstraint;
 import org.drools.model.patterns.PatternImpl;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the compiled tests of a failed condition one by one, to find the facts that come closest. */
+/**
+ * Runs the compiled tests of a failed condition one by one, to find the facts that come closest.
+ */
 final class NearMissFinder {
   private static final int MAX_CANDIDATES = 3;
   private static final int MAX_ATTEMPTS = 200_000;
@@ -86,7 +88,11 @@ final class NearMissFinder {
     }
     Match before = closest.isEmpty() ? earlierMatches.get(0) : closest.get(0).before;
     return new Miss(
-        position, isNegated, absentTypes, before, closest.stream().map(NearMissFinder::describe).toList());
+        position,
+        isNegated,
+        absentTypes,
+        before,
+        closest.stream().map(NearMissFinder::describe).toList());
   }
 
   /** Returns the patterns in a condition, without those inside of a {@code not}. */
@@ -114,7 +120,8 @@ final class NearMissFinder {
     for (Match before : earlierMatches) {
       // The result of an accumulate is bound already.
       Object result = before.variables().get(variable.getName());
-      for (Object fact : result == null ? ofType : List.of(result)) {
+      List<Object> candidates = result == null ? ofType : List.of(result);
+      for (Object fact : candidates) {
         attempts.add(attempt(pattern, fact, before));
       }
       if (attempts.size() > MAX_ATTEMPTS) {
@@ -133,7 +140,11 @@ final class NearMissFinder {
     List<Constraint> tests = split(pattern.getConstraint()).toList();
     List<Constraint> failed = tests.stream().filter(test -> isFalse(test, variables)).toList();
     return new Attempt(
-        fact, before, variables, failed, failed.isEmpty() ? tests.size() : tests.indexOf(failed.get(0)));
+        fact,
+        before,
+        variables,
+        failed,
+        failed.isEmpty() ? tests.size() : tests.indexOf(failed.get(0)));
   }
 
   private static void bind(Binding binding, Map<String, @Nullable Object> variables) {
@@ -147,7 +158,8 @@ final class NearMissFinder {
   }
 
   private static Stream<Constraint> split(Constraint constraint) {
-    return constraint.getType() == Constraint.Type.MULTIPLE || constraint.getType() == Constraint.Type.AND
+    return constraint.getType() == Constraint.Type.MULTIPLE
+            || constraint.getType() == Constraint.Type.AND
         ? constraint.getChildren().stream().flatMap(NearMissFinder::split)
         : Stream.of(constraint);
   }
@@ -180,7 +192,10 @@ final class NearMissFinder {
         attempt.failed.stream()
             .map(NearMissFinder::textOf)
             .distinct()
-            .map(text -> new FailedTest(text, TestText.readValues(text, attempt.fact, attempt.variables)))
+            .map(
+                text ->
+                    new FailedTest(
+                        text, TestText.readValues(text, attempt.fact, attempt.variables)))
             .toList();
     return new Candidate(attempt.fact instanceof Record ? attempt.fact : null, tests);
   }

@@ -61,7 +61,8 @@ public final class RuleCoverage {
   static Rule createCompanion(Rule rule, String name, int parts) {
     CompositePatterns firstConditions =
         new CompositePatterns(
-            Condition.Type.AND, new ArrayList<>(rule.getView().getSubConditions().subList(0, parts)));
+            Condition.Type.AND,
+            new ArrayList<>(rule.getView().getSubConditions().subList(0, parts)));
     return new RuleImpl(
         rule.getPackage(),
         name,

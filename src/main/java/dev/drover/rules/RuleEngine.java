@@ -1,10 +1,9 @@
 package dev.drover.rules;
 
-import dev.drover.rules.compiler.RuleConditions.WrittenCondition;
-import dev.drover.rules.compiler.RuleConditions;
-import java.util.Objects;
 import dev.drover.rules.compiler.RuleCompiler;
 import dev.drover.rules.compiler.RuleCompiler.Strictness;
+import dev.drover.rules.compiler.RuleConditions;
+import dev.drover.rules.compiler.RuleConditions.WrittenCondition;
 import dev.drover.rules.compiler.RuleParts;
 import dev.drover.rules.compiler.ShadowedFacts;
 import dev.drover.rules.source.BuiltInRules;
@@ -21,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -330,7 +330,8 @@ public final class RuleEngine {
   /** Returns what matches one of these rules against facts. */
   public RuleMatcher matcherOf(RuleDescription rule) {
     RuleModels models = loaded.models.load(rule.stage()::equals);
-    return new RuleMatcher(Objects.requireNonNull(models.byName().get(rule.name())), models.loader());
+    return new RuleMatcher(
+        Objects.requireNonNull(models.byName().get(rule.name())), models.loader());
   }
 
   /** Returns the class of each fact that the rules declare, by its name in the declaration. */

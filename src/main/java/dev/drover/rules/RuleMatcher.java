@@ -1,8 +1,6 @@
 package dev.drover.rules;
 
-import dev.drover.model.Score;
 import dev.drover.rules.RuleMatches.Match;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

@@ -23,7 +23,11 @@ public record RuleMatches(List<Match> matches, @Nullable Miss miss) {
    * @param before a match of the earlier conditions
    */
   public record Miss(
-      int condition, boolean isNegated, List<String> absentTypes, Match before, List<Candidate> closest) {}
+      int condition,
+      boolean isNegated,
+      List<String> absentTypes,
+      Match before,
+      List<Candidate> closest) {}
 
   /**
    * A fact that comes close to a condition.

@@ -241,8 +241,12 @@ public final class RuleSession implements AutoCloseable {
   /** Creates a problem with the most similar name that exists. */
   public RuleProblem createUnknownNameProblem(
       Conclusion conclusion, String found, String expected, Set<String> knownNames) {
-    String suggestion = SpellingSuggestion.hint(found, knownNames);
-    return createProblem(conclusion, found, expected, suggestion);
+    return createProblem(conclusion, found, expected, suggestName(found, knownNames));
+  }
+
+  /** Returns a hint with the name that a rule probably means; null if none is similar. */
+  public static @Nullable String suggestName(String found, Set<String> knownNames) {
+    return SpellingSuggestion.hint(found, knownNames);
   }
 
   /** Returns whether a condition of any rule matches facts of a class. */

@@ -30,7 +30,8 @@ final class TestText {
             .replaceAll(NUMBER_GUARD + " && ", "")
             .replaceAll(NUMBER_GUARD, "$1 is a number")
             .replaceAll("(\\$\\w+) == \\1 && ", "")
-            .replaceAll("![\\w.]*TextPattern\\.matches\\(([^,]+), (\"[^\"]*\")\\)", "$1 not matches $2")
+            .replaceAll(
+                "![\\w.]*TextPattern\\.matches\\(([^,]+), (\"[^\"]*\")\\)", "$1 not matches $2")
             .replaceAll("[\\w.]*TextPattern\\.matches\\(([^,]+), (\"[^\"]*\")\\)", "$1 matches $2")
             .strip();
     return text.matches("\\((?:[^()]|\\([^()]*\\))*\\)")

@@ -1,6 +1,5 @@
 package dev.drover.scheduler;
 
-import java.util.function.Supplier;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.fact.ObservedSwitchover;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.WeakHashMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;

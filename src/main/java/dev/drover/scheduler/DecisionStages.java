@@ -8,12 +8,6 @@ import static dev.drover.rules.source.StageNames.ORDER;
 import static dev.drover.rules.source.StageNames.PLACE;
 import static dev.drover.rules.source.StageNames.SCORE;
 
-import java.util.stream.Stream;
-import dev.drover.scheduler.review.RuleGapFinder;
-import dev.drover.scheduler.review.RuleGap;
-import dev.drover.scheduler.review.DecisionFacts;
-import dev.drover.scheduler.review.LateConclusions;
-import dev.drover.scheduler.review.FailureFallback;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.HeldWithoutFencing;
@@ -53,6 +47,11 @@ import dev.drover.scheduler.resources.Placement;
 import dev.drover.scheduler.resources.PrimitiveState;
 import dev.drover.scheduler.resources.ScheduledResource;
 import dev.drover.scheduler.resources.ValuesByResource;
+import dev.drover.scheduler.review.DecisionFacts;
+import dev.drover.scheduler.review.FailureFallback;
+import dev.drover.scheduler.review.LateConclusions;
+import dev.drover.scheduler.review.RuleGap;
+import dev.drover.scheduler.review.RuleGapFinder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -65,6 +64,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs the stages of one decision: see {@link #run}.

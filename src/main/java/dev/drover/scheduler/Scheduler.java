@@ -1,13 +1,5 @@
 package dev.drover.scheduler;
 
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
-import dev.drover.rules.source.StageNames;
-import org.jspecify.annotations.Nullable;
-import dev.drover.scheduler.review.RuleWarning;
-import dev.drover.scheduler.review.DecisionReviewer;
-import dev.drover.scheduler.review.DecisionFacts;
 import dev.drover.model.fact.DeferredDisplacement;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
@@ -18,6 +10,7 @@ import dev.drover.rules.RuleSession;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleCatalogue;
+import dev.drover.rules.source.StageNames;
 import dev.drover.scheduler.DecisionStages.Conclusions;
 import dev.drover.scheduler.explanation.DecisionTracer;
 import dev.drover.scheduler.explanation.DecisionTracer.DecisionTrace;
@@ -26,11 +19,16 @@ import dev.drover.scheduler.facts.DecisionInput;
 import dev.drover.scheduler.facts.MissingDigests;
 import dev.drover.scheduler.facts.OptionDefaults;
 import dev.drover.scheduler.placement.Prerequisites;
+import dev.drover.scheduler.review.DecisionFacts;
+import dev.drover.scheduler.review.DecisionReviewer;
+import dev.drover.scheduler.review.RuleWarning;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what to do from the cluster state, the rules and the clock.
@@ -153,7 +151,9 @@ public final class Scheduler {
 
   /** Adds the checks and the explanation, which run the rules again when they are asked. */
   Decision addReports(Decision decision, ClusterState state, Instant now) {
-    CheckRunner checks = new CheckRunner(rules, reported -> factsForChecks(state, now, reported), () -> reviewRules(state, now));
+    CheckRunner checks =
+        new CheckRunner(
+            rules, reported -> factsForChecks(state, now, reported), () -> reviewRules(state, now));
     return OnDemandExplanation.addTo(
         decision.withChecks(checks), state, new TracerAtTime(this, now));
   }
@@ -186,7 +186,12 @@ public final class Scheduler {
       try (RuleSession session = rules.openSession()) {
         DecisionStages stages =
             new DecisionStages(
-                new DecisionInput(state, now, defaults), state, now, session, detail, hasOwnRules());
+                new DecisionInput(state, now, defaults),
+                state,
+                now,
+                session,
+                detail,
+                hasOwnRules());
         try {
           Conclusions conclusions = stages.run(known, deferred);
           Optional<Prerequisites> overlooked =

@@ -57,7 +57,8 @@ class DisabledRulesTest {
             disabled.parallelStream()
                 .flatMap(
                     rule ->
-                        findSilentFailures(scenario, TestRuleEngines.withoutRule(RULES, rule.name()))
+                        findSilentFailures(
+                                scenario, TestRuleEngines.withoutRule(RULES, rule.name()))
                             .stream()
                             .map(failure -> "without `%s`: %s".formatted(rule.name(), failure)))
                 .toList())
@@ -94,7 +95,9 @@ class DisabledRulesTest {
           new ScenarioSimulator(ShippedRules.scheduler(rules)::decideWithAgentCalls, scenario);
       for (Scenario.Step step : scenario.steps()) {
         StepReport report = simulator.runUnchecked(step);
-        report.views().forEach(view -> silent.addAll(findSilentFailures(view.assessment(), report)));
+        report
+            .views()
+            .forEach(view -> silent.addAll(findSilentFailures(view.assessment(), report)));
       }
     } catch (InvalidRulesException reportedAsFailedRules) {
       return silent;

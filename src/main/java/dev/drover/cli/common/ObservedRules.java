@@ -16,7 +16,9 @@ import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the warnings about what a user's rules do in the decisions of a command. Thread-safe. */
+/**
+ * Collects the warnings about what a user's rules do in the decisions of a command. Thread-safe.
+ */
 public final class ObservedRules {
   private static final Comparator<RuleWarning> BY_TEXT = Comparator.comparing(RuleWarning::text);
 

@@ -1,20 +1,20 @@
 package dev.drover.cli.common;
 
 import dev.drover.format.ShellCommand;
-import dev.drover.rules.source.RuleCatalogue;
-import java.util.function.Function;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.RuleCoverage;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.Policy;
+import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.StageNames;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -111,8 +111,7 @@ public final class RuleReview {
           "%d of your rules never fired:%n%s%nhint: %s"
               .formatted(
                   unfired.size(),
-                  UnfiredRules.describe(unfired, recorded.rules, recorded.coverage)
-                      .stripTrailing(),
+                  UnfiredRules.describe(unfired, recorded.rules, recorded.coverage).stripTrailing(),
                   adviseOn(unfired.get(0))));
     }
     return unfired.size();

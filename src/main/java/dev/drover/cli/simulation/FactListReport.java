@@ -44,8 +44,11 @@ record FactListReport(Class<?> type, DecisionFacts facts, RuleEngine rules)
             case FALLBACK -> "  inserted by Drover as a fallback, because no rule concludes one\n";
           });
       for (Conclusion conclusion : conclusionsOf(fact)) {
-        text.append("  concluded by \"%s\" (%s)\n".formatted(conclusion.rule(), positionOf(conclusion)));
-        conclusion.sourceFacts().forEach(source -> text.append("    from " + mask.write(source) + "\n"));
+        text.append(
+            "  concluded by \"%s\" (%s)\n".formatted(conclusion.rule(), positionOf(conclusion)));
+        conclusion
+            .sourceFacts()
+            .forEach(source -> text.append("    from " + mask.write(source) + "\n"));
       }
     }
     return text + Prose.count(found.size(), "fact") + " of the type " + type.getSimpleName() + "\n";
@@ -81,7 +84,9 @@ record FactListReport(Class<?> type, DecisionFacts facts, RuleEngine rules)
   private List<Conclusion> conclusionsOf(Object fact) {
     return facts.conclusionsOf(fact).stream()
         .distinct()
-        .sorted(Comparator.comparing(Conclusion::rule).thenComparing(each -> each.sourceFacts().toString()))
+        .sorted(
+            Comparator.comparing(Conclusion::rule)
+                .thenComparing(each -> each.sourceFacts().toString()))
         .toList();
   }
 

@@ -35,7 +35,8 @@ final class InspectFactsCommand extends InspectionCommand {
     Class<?> type =
         types
             .find(name)
-            .orElseThrow(() -> UsageException.unknownWord(name, "the name of a fact", types.names()));
+            .orElseThrow(
+                () -> UsageException.unknownWord(name, "the name of a fact", types.names()));
     boolean isDeclared = scheduler.rules().declaredFacts().containsKey(name);
     String stage =
         FactCatalogue.load()

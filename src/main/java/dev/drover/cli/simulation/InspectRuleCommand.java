@@ -89,7 +89,9 @@ final class InspectRuleCommand extends InspectionCommand {
 
   private List<RuleDescription> containingName(List<RuleDescription> rules) {
     String part = name.toLowerCase(Locale.ROOT);
-    return rules.stream().filter(rule -> rule.name().toLowerCase(Locale.ROOT).contains(part)).toList();
+    return rules.stream()
+        .filter(rule -> rule.name().toLowerCase(Locale.ROOT).contains(part))
+        .toList();
   }
 
   @Override

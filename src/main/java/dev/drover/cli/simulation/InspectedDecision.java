@@ -29,9 +29,10 @@ record InspectedDecision(
   }
 
   String heading() {
+    String ofStep = "Step " + step + (title.isEmpty() ? "" : ": " + title);
     return "%s%nDecision %d of %d, at %s%s"
         .formatted(
-            step == 0 ? title : "Step %d: %s".formatted(step, title),
+            step == 0 ? title : ofStep,
             number,
             count,
             time.truncatedTo(ChronoUnit.SECONDS),

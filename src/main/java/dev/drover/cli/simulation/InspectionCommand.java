@@ -1,8 +1,5 @@
 package dev.drover.cli.simulation;
 
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Parameters;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.OutputOption;
@@ -29,11 +26,16 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** What the subcommands of {@code drover inspect} share: they choose a decision, and report on it. */
+/**
+ * What the subcommands of {@code drover inspect} share: they choose a decision, and report on it.
+ */
 abstract class InspectionCommand implements Callable<Integer>, Watchable {
   /** What a command has found in one decision. */
   interface Report {
@@ -110,7 +112,8 @@ abstract class InspectionCommand implements Callable<Integer>, Watchable {
         shown = decision;
       }
     }
-    print(shown, Objects.requireNonNull(best), decisions.all().size() > 1 ? occurrences : List.of());
+    print(
+        shown, Objects.requireNonNull(best), decisions.all().size() > 1 ? occurrences : List.of());
     InspectedDecision reviewed = shown;
     new DecisionReviewer(decisions.scheduler().rules())
         .review(
@@ -118,7 +121,8 @@ abstract class InspectionCommand implements Callable<Integer>, Watchable {
                 () -> decisions.scheduler().inspect(reviewed.state(), reviewed.time())))
         .forEach(
             warning ->
-                Diagnostics.warning(spec.commandLine().getErr(), PrintableText.of(warning.toString())));
+                Diagnostics.warning(
+                    spec.commandLine().getErr(), PrintableText.of(warning.toString())));
     return ExitCode.OK.number();
   }
 

@@ -28,12 +28,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The options that select the decisions for {@code drover inspect}. */
 final class InspectionInput {
@@ -100,7 +98,8 @@ final class InspectionInput {
     if (step != null) {
       throw stepWithoutScenario();
     }
-    return select(scheduler, number(decideAbout(content.cluster(), scheduler), 0, input.toString()), 0);
+    return select(
+        scheduler, number(decideAbout(content.cluster(), scheduler), 0, input.toString()), 0);
   }
 
   private UsageException stepWithoutScenario() {
@@ -149,7 +148,8 @@ final class InspectionInput {
     List<InspectedDecision> all = new ArrayList<>();
     for (int index = 0; index < count; index++) {
       StepReport report = simulator.runUnchecked(scenario.steps().get(index));
-      all.addAll(number(momentsOf(report, byTransition), index + 1, report.step().title()));
+      String title = Objects.requireNonNullElse(report.step().title(), "");
+      all.addAll(number(momentsOf(report, byTransition), index + 1, title));
     }
     return select(scheduler, all, wanted);
   }

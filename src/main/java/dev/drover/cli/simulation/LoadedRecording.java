@@ -1,7 +1,7 @@
 package dev.drover.cli.simulation;
 
-import dev.drover.cli.common.ObservedRules;
 import dev.drover.cli.common.Diagnostics;
+import dev.drover.cli.common.ObservedRules;
 import dev.drover.cli.common.RecordingReplay;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.format.InputException;

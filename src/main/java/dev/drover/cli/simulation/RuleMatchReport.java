@@ -71,7 +71,8 @@ record RuleMatchReport(
       WrittenCondition condition = conditions.get(index);
       text.append(
           "  %-5s  line %d: %s\n"
-              .formatted(index < miss.condition(), condition.line(), mask.maskText(condition.text())));
+              .formatted(
+                  index < miss.condition(), condition.line(), mask.maskText(condition.text())));
     }
     String variables = describe(variablesOf(miss.before(), mask), "\nBefore the false condition, ");
     text.append(variables.isEmpty() ? "" : variables + "\n");

@@ -1,9 +1,9 @@
 package dev.drover.cli.simulation;
 
-import dev.drover.cli.common.ObservedRules;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Highlighter;
+import dev.drover.cli.common.ObservedRules;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.Seconds;
 import dev.drover.cli.common.SimulationInput;

@@ -1,20 +1,17 @@
 package dev.drover.cli.simulation;
 
-import java.util.HashSet;
-import java.util.Set;
-import java.util.Map;
-import dev.drover.rules.check.LikelyMistakes;
-import dev.drover.cli.common.ObservedRules;
-import dev.drover.cli.common.RuleReview;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.ObservedRules;
+import dev.drover.cli.common.RuleReview;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.FolderWalk;
 import dev.drover.format.InputException;
 import dev.drover.rules.RuleCoverage;
+import dev.drover.rules.check.LikelyMistakes;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.SkippedRuleFiles;
 import dev.drover.scheduler.Scheduler;
@@ -27,7 +24,10 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -148,7 +148,9 @@ public final class TestCommand implements Callable<Integer> {
         .forEach(unused -> Diagnostics.warning(err, unused.toString()));
     if (exitCode != ExitCode.BAD_DATA) {
       int warnings =
-          Policy.isAt(rules) ? reviewPolicy(rules, suite, review, observed, err) : observed.print(err);
+          Policy.isAt(rules)
+              ? reviewPolicy(rules, suite, review, observed, err)
+              : observed.print(err);
       if (isStrict && warnings > 0) {
         out.println("FAILED: `--strict` allows no warnings about the rules");
         exitCode = ExitCode.EXPECTATION_FAILED;

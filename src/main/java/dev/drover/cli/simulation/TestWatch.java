@@ -1,8 +1,8 @@
 package dev.drover.cli.simulation;
 
-import dev.drover.cli.common.ObservedRules;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.ObservedRules;
 import dev.drover.cli.common.RuleReview;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.watch.WatchLoop;
@@ -82,7 +82,8 @@ final class TestWatch {
     loop.alsoWatch(suite.sources());
     Scheduler loaded =
         scheduler == null
-            ? observed.observe(review.observe(() -> SchedulerLoader.loadInBackground(rules, err).get()))
+            ? observed.observe(
+                review.observe(() -> SchedulerLoader.loadInBackground(rules, err).get()))
             : scheduler;
     scheduler = loaded;
     return loaded;

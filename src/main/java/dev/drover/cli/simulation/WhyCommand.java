@@ -1,9 +1,9 @@
 package dev.drover.cli.simulation;
 
-import dev.drover.cli.common.ObservedRules;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.HistoryReport;
+import dev.drover.cli.common.ObservedRules;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SimulationInput;
@@ -205,7 +205,9 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
             () ->
                 explanationOf(
                     forOutput(
-                        observed.observe(loaded.scheduler()).decide(loaded.recording().state(), loaded.time()),
+                        observed
+                            .observe(loaded.scheduler())
+                            .decide(loaded.recording().state(), loaded.time()),
                         List.of())));
     if (output.isJson()) {
       print(
@@ -261,7 +263,8 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
   private int explain(Path input, UnpackedArchives archives) throws IOException, InputException {
     SimulationInput simulationInput = selection.readOne(input);
     Scheduler scheduler =
-        observed.observe(SchedulerLoader.loadInBackground(rulesFolder, spec.commandLine().getErr()).get());
+        observed.observe(
+            SchedulerLoader.loadInBackground(rulesFolder, spec.commandLine().getErr()).get());
     StatePositionFinder unpacked = StatePositionReader.read(input, simulationInput);
     StatePositionFinder positions =
         reference -> unpacked.find(reference).map(archives::withArchiveNames);

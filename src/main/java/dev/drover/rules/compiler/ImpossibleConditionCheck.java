@@ -92,7 +92,11 @@ final class ImpossibleConditionCheck implements RuleConditionWalker.Visitor {
 
   @Override
   public void visit(
-      Expression expression, String text, int start, ExpressionTypes types, @Nullable Class<?> fact) {
+      Expression expression,
+      String text,
+      int start,
+      ExpressionTypes types,
+      @Nullable Class<?> fact) {
     if (isConjunction(expression)) {
       ComparisonWalker.visit(
           expression,
@@ -112,7 +116,8 @@ final class ImpossibleConditionCheck implements RuleConditionWalker.Visitor {
     return RuleExpression.findAll(expression, Expression.class).stream()
         .noneMatch(
             part ->
-                (part instanceof BinaryExpr binary && binary.getOperator() == BinaryExpr.Operator.OR)
+                (part instanceof BinaryExpr binary
+                        && binary.getOperator() == BinaryExpr.Operator.OR)
                     || (part instanceof UnaryExpr unary
                         && unary.getOperator() == UnaryExpr.Operator.LOGICAL_COMPLEMENT
                         && unary.getExpression() instanceof EnclosedExpr));
@@ -151,7 +156,11 @@ final class ImpossibleConditionCheck implements RuleConditionWalker.Visitor {
   private static List<Limit> rangeOf(String value, @Nullable Class<?> fact) {
     List<Limit> range = new ArrayList<>();
     CLOCK_RANGES.forEach(
-        (method, ends) -> range.addAll(fact == CurrentTime.class && value.startsWith(method) && value.endsWith(")") ? ends : List.of()));
+        (method, ends) ->
+            range.addAll(
+                fact == CurrentTime.class && value.startsWith(method) && value.endsWith(")")
+                    ? ends
+                    : List.of()));
     return range;
   }
 

@@ -37,7 +37,9 @@ public record NumberRead(RuleDescription rule, @Nullable String fact, String nam
   private static final String ACCESSOR = "(?:decimal|number|isPositive)\\b";
   private static final Pattern OPTION =
       Pattern.compile(
-          "\\b(decimal|count|score|millis|seconds|" + PARSER + "(?:\\$\\w+\\.)?option)\\s*\\(\\s*\"([^\"]+)\"");
+          "\\b(decimal|count|score|millis|seconds|"
+              + PARSER
+              + "(?:\\$\\w+\\.)?option)\\s*\\(\\s*\"([^\"]+)\"");
   private static final Pattern NAMED_VALUE =
       Pattern.compile(
           "(?:(\\$\\w+)\\s*:\\s*)?\\b(NodeAttribute|LastNodeAttribute|ClusterOption)\\s*\\(");
@@ -74,7 +76,8 @@ public record NumberRead(RuleDescription rule, @Nullable String fact, String nam
             .matcher(names.group(1))
             .results()
             .forEach(
-                name -> reads.add(new NumberRead(rule, pattern.group(2), name.group(1), Form.NUMBER)));
+                name ->
+                    reads.add(new NumberRead(rule, pattern.group(2), name.group(1), Form.NUMBER)));
       }
     }
     return reads;
@@ -96,7 +99,8 @@ public record NumberRead(RuleDescription rule, @Nullable String fact, String nam
    * @param variable bound to the fact; null if none is
    */
   private static boolean readsNumber(String tests, @Nullable String variable, String rule) {
-    if (contains(tests, "(?<![\\w$.])(?:this\\.)?" + ACCESSOR) || contains(tests, PARSER + "value\\b")) {
+    if (contains(tests, "(?<![\\w$.])(?:this\\.)?" + ACCESSOR)
+        || contains(tests, PARSER + "value\\b")) {
       return true;
     }
     Matcher bound = BOUND_VALUE.matcher(tests);

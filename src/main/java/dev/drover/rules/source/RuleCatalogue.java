@@ -106,7 +106,8 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
 
   /** Returns the rules whose text another directory lacks. */
   public List<RuleDescription> rulesNotIn(RuleFolder other) {
-    Set<String> texts = of(other).rules.stream().map(RuleDescription::text).collect(Collectors.toSet());
+    Set<String> texts =
+        of(other).rules.stream().map(RuleDescription::text).collect(Collectors.toSet());
     return rules.stream().filter(rule -> !texts.contains(rule.text())).toList();
   }
 

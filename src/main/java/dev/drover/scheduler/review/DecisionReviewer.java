@@ -91,7 +91,8 @@ public final class DecisionReviewer {
         .map(
             last ->
                 Objection.of(
-                    "Drover reads such facts for the last time after the stage `%s`".formatted(last),
+                    "Drover reads such facts for the last time after the stage `%s`"
+                        .formatted(last),
                     "move the rule to `%s`".formatted(last)));
   }
 

@@ -117,12 +117,17 @@ public final class FactMask {
           (key, each) ->
               masked.put(
                   String.valueOf(key),
-                  mask(each instanceof String text ? Secrets.maskValue(String.valueOf(key), text) : each)));
+                  mask(
+                      each instanceof String text
+                          ? Secrets.maskValue(String.valueOf(key), text)
+                          : each)));
       return masked;
     }
     if (value instanceof Collection<?> items) {
       Stream<?> ordered =
-          items instanceof List ? items.stream() : items.stream().sorted(Comparator.comparing(String::valueOf));
+          items instanceof List
+              ? items.stream()
+              : items.stream().sorted(Comparator.comparing(String::valueOf));
       return ordered.map(this::mask).toList();
     }
     return value instanceof Enum<?> constant ? constant.name() : secrets.maskText(value.toString());

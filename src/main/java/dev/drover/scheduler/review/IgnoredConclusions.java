@@ -1,6 +1,5 @@
 package dev.drover.scheduler.review;
 
-import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.fact.Blocked;
 import dev.drover.model.fact.ClearFailCount;
 import dev.drover.model.fact.Colocation;
@@ -22,6 +21,7 @@ import dev.drover.model.fact.ShutdownOrderBetweenNodes;
 import dev.drover.model.fact.Stickiness;
 import dev.drover.model.fact.TargetRole;
 import dev.drover.rules.Conclusion;
+import dev.drover.rules.RuleSession;
 import dev.drover.rules.example.FactFields;
 import dev.drover.rules.source.TimeFields;
 import dev.drover.scheduler.constraints.ColocationFacts;
@@ -38,7 +38,15 @@ import java.util.stream.Collectors;
 final class IgnoredConclusions {
   private static final Set<String> RESOURCE_FIELDS =
       Set.of(
-          "resource", "dependent", "primary", "provider", "first", "next", "member", "group", "device");
+          "resource",
+          "dependent",
+          "primary",
+          "provider",
+          "first",
+          "next",
+          "member",
+          "group",
+          "device");
 
   /** The facts in which the name of a cloned resource does not stand for its instances. */
   private static final Set<Class<?>> ONLY_BY_ID =
@@ -101,7 +109,7 @@ final class IgnoredConclusions {
   }
 
   private Objection describeUnknownNode(String name) {
-    String hint = SpellingSuggestion.hint(name, nodeIds);
+    String hint = RuleSession.suggestName(name, nodeIds);
     return new Objection(
         "unknown node",
         "no node has the id `%s`".formatted(name),
@@ -123,13 +131,15 @@ final class IgnoredConclusions {
     if (instance.isPresent() || isGiven("resource", name) || isGiven("name", name)) {
       return Optional.empty();
     }
-    String hint = SpellingSuggestion.hint(name, new TreeSet<>(resources.keySet()));
+    String hint = RuleSession.suggestName(name, new TreeSet<>(resources.keySet()));
     return Optional.of(
         new Objection(
             "unknown resource",
             "no resource has the id `%s`".formatted(name),
             Objects.requireNonNullElse(
-                hint, "add the condition `Resource(id == \"%s\")`, or correct the name".formatted(name))));
+                hint,
+                "add the condition `Resource(id == \"%s\")`, or correct the name"
+                    .formatted(name))));
   }
 
   /** The memory and the histories still name resources and nodes that were removed. */
@@ -185,7 +195,8 @@ final class IgnoredConclusions {
             .filter(pair -> pair.id().equals(colocation.id()))
             .toList();
     if (configured.isEmpty()
-        || configured.stream().anyMatch(pair -> ColocationFacts.isConcludedFrom(colocation, pair))) {
+        || configured.stream()
+            .anyMatch(pair -> ColocationFacts.isConcludedFrom(colocation, pair))) {
       return Optional.empty();
     }
     return objection(

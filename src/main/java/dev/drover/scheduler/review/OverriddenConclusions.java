@@ -1,6 +1,6 @@
 package dev.drover.scheduler.review;
 
-import java.util.function.Supplier;
+import dev.drover.model.Score;
 import dev.drover.model.fact.ClassifiedResult;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.ClusterManagement;
@@ -26,16 +26,16 @@ import dev.drover.model.fact.StartDelay;
 import dev.drover.model.fact.TargetRole;
 import dev.drover.model.fact.WatchdogTimeout;
 import dev.drover.rules.Conclusion;
-import dev.drover.model.Score;
 import dev.drover.scheduler.assessment.AssessmentBuilder;
 import dev.drover.scheduler.constraints.ColocationFacts;
-import java.util.stream.Stream;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** Finds out whether the scheduler uses another rule's conclusion in place of a given one. */
 final class OverriddenConclusions {
@@ -61,17 +61,25 @@ final class OverriddenConclusions {
       List.of(
           highest(FencingDelay.class, FencingDelay::node, FencingDelay::seconds),
           highest(
-              SkippableFencingDelay.class, SkippableFencingDelay::node, SkippableFencingDelay::seconds),
+              SkippableFencingDelay.class,
+              SkippableFencingDelay::node,
+              SkippableFencingDelay::seconds),
           highest(FencingTimeout.class, fact -> CLUSTER, FencingTimeout::millis),
           highest(WatchdogTimeout.class, fact -> CLUSTER, WatchdogTimeout::millis),
           highest(Priority.class, Priority::resource, Priority::value),
           highest(StartDelay.class, StartDelay::operation, StartDelay::millis),
           highest(
-              RequiredCapacity.class, fact -> List.of(fact.resource(), fact.name()), RequiredCapacity::amount),
-          lowest(NodeCapacity.class, fact -> List.of(fact.node(), fact.name()), NodeCapacity::amount),
+              RequiredCapacity.class,
+              fact -> List.of(fact.resource(), fact.name()),
+              RequiredCapacity::amount),
+          lowest(
+              NodeCapacity.class, fact -> List.of(fact.node(), fact.name()), NodeCapacity::amount),
           lowest(ExecutionLimit.class, ExecutionLimit::kind, ExecutionLimit::maximum),
           lowest(GroupColocation.class, GroupColocation::group, fact -> fact.score().value()),
-          lowest(QuorumLossGracePeriod.class, QuorumLossGracePeriod::node, QuorumLossGracePeriod::millis),
+          lowest(
+              QuorumLossGracePeriod.class,
+              QuorumLossGracePeriod::node,
+              QuorumLossGracePeriod::millis),
           lowest(RecheckInterval.class, fact -> CLUSTER, RecheckInterval::millis),
           onlyOne(ClassifiedResult.class, ClassifiedResult::result),
           onlyOne(RoleAfterResult.class, RoleAfterResult::result),
@@ -136,7 +144,9 @@ final class OverriddenConclusions {
         return precedence.findWinners(conclusion.fact(), decision).stream()
             .flatMap(winner -> decision.conclusionsOf(winner).stream())
             .filter(winner -> !winner.rule().equals(conclusion.rule()))
-            .min(Comparator.comparing(Conclusion::rule).thenComparing(each -> each.fact().toString()))
+            .min(
+                Comparator.comparing(Conclusion::rule)
+                    .thenComparing(each -> each.fact().toString()))
             .map(winner -> describe(winner, precedence.reason, mask.get()));
       }
     }

@@ -1,11 +1,11 @@
 package dev.drover.scheduler.review;
 
-import dev.drover.model.fact.Suspected;
 import dev.drover.model.NodeKind;
 import dev.drover.model.fact.Active;
 import dev.drover.model.fact.Blocked;
 import dev.drover.model.fact.CausesNoFencing;
 import dev.drover.model.fact.ClassifiedResult;
+import dev.drover.model.fact.ClassifiedResult.Outcome;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.ExpiredFailure;
 import dev.drover.model.fact.Failed;
@@ -27,9 +27,9 @@ import dev.drover.model.fact.RoleAfterResult;
 import dev.drover.model.fact.RunsOn;
 import dev.drover.model.fact.ShutdownRequested;
 import dev.drover.model.fact.Standby;
+import dev.drover.model.fact.Suspected;
 import dev.drover.model.fact.TrustedHistory;
 import dev.drover.model.fact.Unclean;
-import dev.drover.model.fact.ClassifiedResult.Outcome;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
@@ -189,7 +189,8 @@ public final class RuleGapFinder {
     Set<String> trusted = session.values(TrustedHistory.class, TrustedHistory::node);
     online.stream()
         .filter(node -> !trusted.contains(node))
-        .forEach(node -> add(TrustedHistory.class, node, "this node", "nothing runs or fails there"));
+        .forEach(
+            node -> add(TrustedHistory.class, node, "this node", "nothing runs or fails there"));
 
     Set<String> accounted = session.values(Unclean.class, Unclean::node);
     session.values(Suspected.class, Suspected::node).stream()
@@ -211,9 +212,7 @@ public final class RuleGapFinder {
       if (!answers && !member.isExpectedDown() && busy.contains(member.node())) {
         add(Unclean.class, member.node(), "this lost node", "its services still count as running");
       }
-      if (answers
-          && member.join().equals("member")
-          && !online.contains(member.node())) {
+      if (answers && member.join().equals("member") && !online.contains(member.node())) {
         add(Online.class, member.node(), "this node", "it runs nothing although it has joined");
       }
     }
@@ -240,7 +239,8 @@ public final class RuleGapFinder {
 
   private void add(Class<?> fact, RecordedResult result, String consequence) {
     String subject =
-        "the %s of %s with exit code %d".formatted(result.operation(), result.resource(), result.rc());
+        "the %s of %s with exit code %d"
+            .formatted(result.operation(), result.resource(), result.rc());
     add(fact, result.node(), subject, consequence);
   }
 

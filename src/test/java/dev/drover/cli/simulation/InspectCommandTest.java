@@ -119,7 +119,10 @@ class InspectCommandTest {
   void listsFactsWithTheirOrigin() {
     assertThat(inspect("facts", "Warm").out())
         .containsSubsequence(
-            "Warm: {node: a}", "concluded by \"Warm\"", "rules.drl:7", "from NodeAttribute: {node: a");
+            "Warm: {node: a}",
+            "concluded by \"Warm\"",
+            "rules.drl:7",
+            "from NodeAttribute: {node: a");
     assertThat(inspect("facts", "Node").out()).contains("inserted by Drover", "2 facts");
     assertThat(inspect("facts", "Service").out()).contains("Service: {name: db");
   }
@@ -140,7 +143,8 @@ class InspectCommandTest {
     assertThat(miss.at("/failedCondition/line").asInt()).isEqualTo(16);
     assertThat(miss.at("/failedCondition/closest/0/fields/value").asText()).isEqualTo("40");
 
-    JsonNode facts = new ObjectMapper().readTree(inspect("facts", "Warm", "--output-as=json").out());
+    JsonNode facts =
+        new ObjectMapper().readTree(inspect("facts", "Warm", "--output-as=json").out());
     assertThat(facts.at("/facts/0/concludedBy/0/rule").asText()).isEqualTo("Warm");
     assertThat(facts.at("/decision/step").asInt()).isEqualTo(3);
   }

@@ -48,8 +48,8 @@ class SilentRulesTest {
       block  | blocking the resource | db dies
       ignore | ignoring the failure  | db dies
       """)
-  void failureWithoutResponseGetsAFallback(
-      String onFail, String fallback, String lastAction) throws IOException {
+  void failureWithoutResponseGetsAFallback(String onFail, String fallback, String lastAction)
+      throws IOException {
     Path scenario =
         write(
             "dies.yaml",

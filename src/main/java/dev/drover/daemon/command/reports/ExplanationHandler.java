@@ -1,6 +1,5 @@
 package dev.drover.daemon.command.reports;
 
-import java.util.stream.Collectors;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.LeaderCommandContext;
@@ -21,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Explains to operators why a resource or node is as it is. */
 public final class ExplanationHandler {
@@ -86,10 +86,10 @@ public final class ExplanationHandler {
             explanation ->
                 CommandResponse.ok(
                     SubjectExplanationReport.of(
-                        explanation,
-                        ConfigurationTextReader.positions(
-                            snapshot.configurationName(), snapshot.configurationText()),
-                        command.form())
+                            explanation,
+                            ConfigurationTextReader.positions(
+                                snapshot.configurationName(), snapshot.configurationText()),
+                            command.form())
                         + describeRuleWarnings(command, decision)))
         .orElseGet(
             () ->
