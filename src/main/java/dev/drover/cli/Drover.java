@@ -31,6 +31,7 @@ import dev.drover.cli.policy.RulesCommand;
 import dev.drover.cli.setup.ClusterCommand;
 import dev.drover.cli.simulation.ExploreCommand;
 import dev.drover.cli.simulation.HistoryCommand;
+import dev.drover.cli.simulation.InspectCommand;
 import dev.drover.cli.simulation.SimulateCommand;
 import dev.drover.cli.simulation.TestCommand;
 import dev.drover.cli.simulation.WhyCommand;
@@ -85,6 +86,7 @@ import picocli.CommandLine.Spec;
       FenceCommand.class,
       GroupCommand.class,
       HistoryCommand.class,
+      InspectCommand.class,
       MigrateCommand.class,
       NodeCommand.class,
       OperationCommand.class,

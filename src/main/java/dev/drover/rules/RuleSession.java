@@ -80,6 +80,9 @@ public final class RuleSession implements AutoCloseable {
   /** The number of firings by the name of the rule. */
   private final Map<String, int[]> firingCounts = new HashMap<>();
 
+  /** The number of the latest fact that each stage has seen. */
+  private final Map<String, Long> lastSeenFacts = new HashMap<>();
+
   private long insertedFacts;
   private long totalFirings;
   private @Nullable Match lastMatch;
@@ -130,6 +133,7 @@ public final class RuleSession implements AutoCloseable {
     long remainingFirings = baseFiringLimit + FIRINGS_PER_FACT * insertedFacts - totalFirings;
     int count = fireAllRules((int) Math.min(remainingFirings, Integer.MAX_VALUE));
     totalFirings += count;
+    lastSeenFacts.put(stage, factIndex.lastId());
     if (count >= remainingFirings) {
       throw new InvalidRulesException(createEndlessProblem());
     }
@@ -219,6 +223,11 @@ public final class RuleSession implements AutoCloseable {
     return factIndex.find(type);
   }
 
+  /** Returns the facts that existed when a stage last ran. */
+  public List<Object> factsSeenBy(String stage) {
+    return factIndex.findUntil(lastSeenFacts.getOrDefault(stage, 0L));
+  }
+
   /**
    * Creates a problem with the file and line of the rule behind a conclusion.
    *
@@ -232,8 +241,12 @@ public final class RuleSession implements AutoCloseable {
   /** Creates a problem with the most similar name that exists. */
   public RuleProblem createUnknownNameProblem(
       Conclusion conclusion, String found, String expected, Set<String> knownNames) {
-    String suggestion = SpellingSuggestion.hint(found, knownNames);
-    return createProblem(conclusion, found, expected, suggestion);
+    return createProblem(conclusion, found, expected, suggestName(found, knownNames));
+  }
+
+  /** Returns a hint with the name that a rule probably means; null if none is similar. */
+  public static @Nullable String suggestName(String found, Set<String> knownNames) {
+    return SpellingSuggestion.hint(found, knownNames);
   }
 
   /** Returns whether a condition of any rule matches facts of a class. */

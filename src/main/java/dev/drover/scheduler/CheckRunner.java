@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.WeakHashMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -47,7 +48,11 @@ final class CheckRunner implements ConfigurationChecks {
   /** Decides again, and adds the facts of that decision to the reported ones. */
   private final UnaryOperator<List<Object>> allFacts;
 
-  CheckRunner(RuleEngine rules, UnaryOperator<List<Object>> allFacts) {
+  private final Supplier<List<String>> ruleWarnings;
+
+  CheckRunner(
+      RuleEngine rules, UnaryOperator<List<Object>> allFacts, Supplier<List<String>> ruleWarnings) {
+    this.ruleWarnings = ruleWarnings;
     this.rules = rules;
     this.allFacts = allFacts;
   }
@@ -110,6 +115,11 @@ final class CheckRunner implements ConfigurationChecks {
                 return Optional.of(List.copyOf(session.facts(SwitchoverVerdict.class)));
               }
             });
+  }
+
+  @Override
+  public List<String> reviewRules() {
+    return ruleWarnings.get();
   }
 
   @Override

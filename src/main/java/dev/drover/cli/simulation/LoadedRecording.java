@@ -1,6 +1,7 @@
 package dev.drover.cli.simulation;
 
 import dev.drover.cli.common.Diagnostics;
+import dev.drover.cli.common.ObservedRules;
 import dev.drover.cli.common.RecordingReplay;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.format.InputException;
@@ -52,6 +53,10 @@ record LoadedRecording(Recording recording, Scheduler scheduler, StoredRules rec
               .formatted(recording.summary().id()));
     }
     return new LoadedRecording(recording, replay.scheduler(recording), replay.rulesOf(recording));
+  }
+
+  LoadedRecording observedBy(ObservedRules observer) {
+    return new LoadedRecording(recording, observer.observe(scheduler), recordedRules);
   }
 
   Instant time() {

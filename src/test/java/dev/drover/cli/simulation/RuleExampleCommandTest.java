@@ -86,10 +86,10 @@ class RuleExampleCommandTest {
 
   /** Returns the exit code, and then the output without the directory and the duration. */
   private String test(String examples, String... options) throws IOException {
-    Files.writeString(tests.resolve("a.yaml"), examples);
+    Path file = Files.writeString(tests.resolve("a.yaml"), examples);
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text, true);
-    Stream<String> command = Stream.of("test", "--rules", policy.toString(), tests.toString());
+    Stream<String> command = Stream.of("test", "--rules", policy.toString(), file.toString());
     int exitCode =
         Drover.run(out, out, Stream.concat(command, Stream.of(options)).toArray(String[]::new));
     return exitCode
@@ -170,10 +170,8 @@ class RuleExampleCommandTest {
   }
 
   @Test
-  void countsForCoverageAndHasNoTags() throws IOException {
-    assertThat(test(EXAMPLE, "--coverage"))
-        .contains("2 of 3 rules never fired")
-        .doesNotContain(": Hot nodes\n");
+  void doesNotCountForCoverageAndHasNoTags() throws IOException {
+    assertThat(test(EXAMPLE, "--coverage")).contains("3 of 3 rules never fired", ": Hot nodes\n");
     assertThat(test(EXAMPLE, "--tags", "not @slow")).startsWith("0\n1 rule example passed");
     assertThat(test(EXAMPLE, "--tags", "@slow")).startsWith("65\n");
   }

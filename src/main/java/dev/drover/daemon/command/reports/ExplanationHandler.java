@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Explains to operators why a resource or node is as it is. */
 public final class ExplanationHandler {
@@ -85,14 +86,23 @@ public final class ExplanationHandler {
             explanation ->
                 CommandResponse.ok(
                     SubjectExplanationReport.of(
-                        explanation,
-                        ConfigurationTextReader.positions(
-                            snapshot.configurationName(), snapshot.configurationText()),
-                        command.form())))
+                            explanation,
+                            ConfigurationTextReader.positions(
+                                snapshot.configurationName(), snapshot.configurationText()),
+                            command.form())
+                        + describeRuleWarnings(command, decision)))
         .orElseGet(
             () ->
                 CommandResponse.invalid(
                     SubjectExplanationReport.unknownSubject(
                         command.subject(), decision.assessment())));
+  }
+
+  private static String describeRuleWarnings(ExplainSubject command, Decision decision) {
+    return command.form() == ReportForm.JSON
+        ? ""
+        : decision.checks().reviewRules().stream()
+            .map(warning -> "\nwarning: " + warning + "\n")
+            .collect(Collectors.joining());
   }
 }
