@@ -413,8 +413,8 @@ The cluster:
     text: |-
       Your rules do not conclude a fact that Drover needs, usually because a
       replaced or disabled rule no longer covers a case. A failure without a
-      response gets a fallback, which never fences; other gaps are only reported.
-      Apply a policy that covers the case.
+      response gets a fallback, which never asks for fencing; other gaps are only
+      reported. Apply a policy that covers the case.
 
 Only in predictions:
   no-recovery:

@@ -143,10 +143,16 @@ public final class Scheduler {
   }
 
   private List<String> reviewRules(ClusterState state, Instant now) {
-    return hasOwnRules()
-        ? new DecisionReviewer(rules)
-            .review(inspect(state, now)).stream().map(RuleWarning::toString).toList()
-        : List.of();
+    if (!hasOwnRules()) {
+      return List.of();
+    }
+    try {
+      return new DecisionReviewer(rules)
+          .review(inspect(state, now)).stream().map(RuleWarning::toString).toList();
+    } catch (InvalidRulesException beingUpgraded) {
+      // The files of the built-in rules are missing while a package replaces them.
+      return List.of();
+    }
   }
 
   /** Adds the checks and the explanation, which run the rules again when they are asked. */

@@ -18,12 +18,30 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the warnings about what a user's rules did in a decision. Instances are thread-safe. */
 public final class DecisionReviewer {
   /** Loaded when a user's rule first concludes something. */
   private static final class Facts {
     static final FactCatalogue CATALOGUE = FactCatalogue.load();
+  }
+
+  private static final class LazyMask implements Supplier<FactMask> {
+    private final DecisionFacts decision;
+    private @Nullable FactMask mask;
+
+    LazyMask(DecisionFacts decision) {
+      this.decision = decision;
+    }
+
+    @Override
+    public FactMask get() {
+      if (mask == null) {
+        mask = new FactMask(decision);
+      }
+      return mask;
+    }
   }
 
   private final RuleEngine rules;
@@ -42,8 +60,8 @@ public final class DecisionReviewer {
 
   /** Returns the warnings, with one example of each kind for each rule. */
   public List<RuleWarning> review(DecisionFacts decision) {
-    // Most decisions have no warning, and need no mask.
-    Supplier<FactMask> mask = () -> new FactMask(decision);
+    // A mask reads all facts. Most decisions have no warning, and need none.
+    Supplier<FactMask> mask = new LazyMask(decision);
     Set<List<String>> reported = new HashSet<>();
     return Stream.of(
             decision.gaps().stream().map(DecisionReviewer::describe),

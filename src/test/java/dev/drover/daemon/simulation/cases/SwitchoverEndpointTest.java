@@ -123,10 +123,10 @@ class SwitchoverEndpointTest {
   void statusAdvisesNoSwitchoverWhileAVoteIsMissing() {
     start(5);
     cluster.shutDown("n5");
-    cluster.awaitStatus("The cluster is not ready for a failover");
+    cluster.runFor(Duration.ofSeconds(30));
 
     assertThat(cluster.succeed("status", Map.of()))
-        .contains("would take over")
+        .contains("The cluster is not ready for a failover", "would take over")
         .doesNotContain("resource switchover");
   }
 
