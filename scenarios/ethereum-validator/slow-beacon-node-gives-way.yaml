@@ -26,3 +26,4 @@ steps:
     then:
       - {runs: validator, on: pcmk2}
       - never: stop beacon
+      - {because: stop validator on pcmk1, says: it moves to pcmk2}

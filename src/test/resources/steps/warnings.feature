@@ -192,6 +192,21 @@ Feature: Steps that pass without checking what they say
     # warning: `on elm` is not checked
     And the reason for "fence ash on elm" contains "does not answer"
 
+  Scenario: An event waits for a fencing by a certain node
+    Given the cluster in "sticky.yaml"
+    # warning: `on elm` is not checked
+    When during "fence ash on elm", the leader changes
+    And node "ash" loses power
+    Then "web" runs on "elm"
+
+  Scenario: A switchover leads to the same node
+    Given the cluster in "sticky.yaml"
+    # warning: it serves there already
+    When "web" is switched over to "ash"
+    Then "web" runs on "ash"
+    When "web" is switched over to "elm"
+    Then "web" runs on "elm"
+
   Scenario: A setting follows an expectation
     Given the cluster in "sticky.yaml"
     Then "web" runs on "ash"

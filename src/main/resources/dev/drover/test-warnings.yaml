@@ -40,10 +40,10 @@ Steps that test less than they say:
       test, expect that `a fault of "web" went unnoticed`.
   idle-event:
     text: |-
-      An event ends a fault that no event has caused, or changes a chain that no
-      resource follows.
+      An event ends a fault that no event has caused, changes a chain that no
+      resource follows, or switches a service over to its own node.
 
-      Cause the fault first, or add a `block-time` check.
+      Cause the fault first, add a `block-time` check, or name another node.
   partial-action:
     text: |-
       One of the following applies:

@@ -149,6 +149,24 @@
     - changed: {CurrentTime: {seconds: 150}}
     - changed: {CloneOptions: {resource: others}}
 
+"A failed signer leaves a node whose cloned follower is over a minute behind":
+  fires:
+    given:
+      - Signer: [peer, Peer, STARTED, 5000]
+      - ChainFollower: [peer, beacon, followers]
+      - CloneOptions: {resource: followers}
+      - Failed: [peer, n1, true]
+      - HandoverState: {resource: peer, node: n1, signedLast: true, blockTimeMs: 1000}
+      - HandoverState: {resource: peer, node: n2, claimedElsewhere: true, blockTimeMs: 61001}
+    concludes:
+      - PrefersNode: [Peer, n2, 150000, its newer blocks]
+  silent:
+    - changed: {Failed: {mustStop: false}}
+    - changed: {Failed: {node: n2}}
+    - changed: {HandoverState: {node: n1, blockTimeMs: 1001}}
+    - changed: {HandoverState: {node: n1, blockTimeMs: 0}}
+    - changed: {CloneOptions: {resource: others}}
+
 "An instance that has the key of the validator without being its signer is banned from its node until a cleanup":
   fires:
     given:

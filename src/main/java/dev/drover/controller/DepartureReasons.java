@@ -20,8 +20,8 @@ import java.util.TreeMap;
  * Asks a decision why it moves or restarts healthy resources, so that {@code drover why} can still
  * tell when the rule or score that decided is gone.
  *
- * <p>The answer takes a second decision. It is asked for once for each departure, never while a
- * failover waits, and not in very large clusters. A restart during a recovery is explained when the
+ * <p>The answer takes a second decision. It is asked for once for each move, for a restart until that
+ * has begun, never while a failover waits, and not in very large clusters. A restart during a recovery is explained when the
  * recovery is over.
  */
 final class DepartureReasons {
@@ -91,16 +91,20 @@ final class DepartureReasons {
         hasFailed
             || (hasNextNode
                 && (departure == MoveCause.NODE_LOST || departure == MoveCause.FAILURE));
-    boolean lacksReason =
-        location.reason() == null || Sentences.DURING_RECOVERY.equals(location.reason());
+    // Until a restart has begun, a new decision may need it for another reason.
+    boolean mayHaveNewReason = !hasReason(location) || (restarts && !isBusy);
     boolean isPostponed = location.reason() != null && postponed.containsKey(name);
     boolean needsReason = restarts ? !hasFailed && !isPostponed : departure == MoveCause.PLACEMENT;
-    if (lacksReason && needsReason) {
+    if (mayHaveNewReason && needsReason) {
       unexplained.put(name, location);
     }
     boolean isSettled = !restarts && !isBusy;
     boolean hasOutdatedReason = location.reason() != null && stays && (hasFailed || isSettled);
     return hasOutdatedReason ? location.withReason(null) : location;
+  }
+
+  private static boolean hasReason(Location location) {
+    return location.reason() != null && !Sentences.DURING_RECOVERY.equals(location.reason());
   }
 
   /** Returns the noted locations with their reasons, by name. */
@@ -117,6 +121,9 @@ final class DepartureReasons {
   private Optional<String> findReason(String name, Location location) {
     if (!isFailover) {
       return ask(name, location);
+    }
+    if (hasReason(location)) {
+      return Optional.empty();
     }
     if (location.departure() == null) {
       postponed.put(name, new PostponedRestart(decision, location));

@@ -1,5 +1,6 @@
 package dev.drover.simulator;
 
+import dev.drover.model.task.Task;
 import dev.drover.model.Role;
 import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.cluster.DetectionDelay;
@@ -175,6 +176,13 @@ public final class Availability {
         .filter(each -> each.stops(primitive, List.of(node)))
         .filter(each -> !each.startTime().isBefore(since))
         .filter(each -> !each.succeeded() || !each.endTime().isBefore(until));
+  }
+
+  /** Whether a service that is half stopped was only to be demoted. */
+  public boolean hasOnlyDemotionFailed() {
+    return servingNodes.stream()
+        .flatMap(node -> findStops(node, now))
+        .allMatch(each -> each.action().task() == Task.DEMOTE);
   }
 
   /**

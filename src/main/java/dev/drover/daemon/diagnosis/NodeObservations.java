@@ -88,7 +88,8 @@ final class NodeObservations {
             node.health().toLowerCase(Locale.ROOT)));
     String reason = node.uncleanReason();
     if (reason != null) {
-      facts.add(new ObservedFencing(name, reason, findFencingError(name).orElse(null)));
+      Optional<String> plain = decision.explanation().explainFencing(node);
+      facts.add(new ObservedFencing(name, plain.orElse(reason), findFencingError(name).orElse(null), plain.isPresent()));
     }
     if (node.leftRunningCondition() != RecoveryWaitCondition.NOTHING
         && !observation.awaitsLostMember(name)) {

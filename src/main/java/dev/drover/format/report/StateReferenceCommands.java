@@ -1,5 +1,6 @@
 package dev.drover.format.report;
 
+import org.jspecify.annotations.Nullable;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.plan.DecisionExplanation.IneffectiveMove;
@@ -45,13 +46,7 @@ public final class StateReferenceCommands {
                 ? RemedyKind.ENABLE_RESOURCE.of(owner)
                 : RemedyKind.UNSET_RESOURCE_OPTION.of(owner, name);
           }
-          case NODE_ATTRIBUTE ->
-              switch (name) {
-                case "standby" -> RemedyKind.END_STANDBY.of(owner);
-                case "maintenance" -> RemedyKind.END_NODE_MAINTENANCE.of(owner);
-                case "shutdown" -> null; // only the node itself can end its shutdown
-                default -> RemedyKind.UNSET_ATTRIBUTE.of(owner, name);
-              };
+          case NODE_ATTRIBUTE -> remedyForAttribute(reference);
           case CONSTRAINT ->
               LocationConstraint.isMadeByCommand(name) ? RemedyKind.CLEAR_MOVES.of(owner) : null;
           case TICKET -> RemedyKind.GRANT_TICKET.of(name);
@@ -60,6 +55,21 @@ public final class StateReferenceCommands {
           // Only the agent knows whether the data of a node is fit for promotion.
           case NODE, QUORUM, PROMOTION_SCORE -> null;
         });
+  }
+
+  /** Whatever reports an attribute would set it again. Only the node can end its shutdown. */
+  private static @Nullable Remedy remedyForAttribute(StateReference attribute) {
+    String node = attribute.owner();
+    String name = attribute.name();
+    if (attribute.isTransient()) {
+      return isTemporarySetting(attribute) ? RemedyKind.UNSET_TRANSIENT_ATTRIBUTE.of(node, name) : null;
+    }
+    return switch (name) {
+      case "standby" -> RemedyKind.END_STANDBY.of(node);
+      case "maintenance" -> RemedyKind.END_NODE_MAINTENANCE.of(node);
+      case "shutdown" -> null;
+      default -> RemedyKind.UNSET_ATTRIBUTE.of(node, name);
+    };
   }
 
   /** Describes why a move has no effect, with the first command that removes the obstacle. */

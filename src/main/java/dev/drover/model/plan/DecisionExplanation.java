@@ -110,6 +110,14 @@ public interface DecisionExplanation {
     return this;
   }
 
+  /**
+   * Returns why a node has to be fenced, for a sentence that has named it; empty unless this
+   * explanation is in plain words.
+   */
+  default Optional<String> explainFencing(NodeAssessment node) {
+    return Optional.empty();
+  }
+
   /** Returns the rules and the parts of scores that speak for an action. */
   default Stream<String> scoresInFavourOf(Action action) {
     return Stream.empty();

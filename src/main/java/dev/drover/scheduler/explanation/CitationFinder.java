@@ -1,5 +1,7 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.model.status.ClusterState;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.ResourceConfig;
@@ -49,6 +51,7 @@ final class CitationFinder {
   private static final int MAX_DEPTH = 12;
 
   private final Configuration configuration;
+  private final ReportedClusterStatus status;
   private final ConclusionIndex conclusions;
   private final UnaryOperator<String> nodeName;
   private final Map<String, String> defaults;
@@ -68,10 +71,11 @@ final class CitationFinder {
    */
   CitationFinder(
       DecisionTracer tracer,
-      Configuration configuration,
+      ClusterState state,
       ConclusionIndex conclusions,
       UnaryOperator<String> nodeName) {
-    this.configuration = configuration;
+    this.configuration = state.configuration();
+    this.status = state.status();
     this.conclusions = conclusions;
     this.nodeName = nodeName;
     this.defaults = tracer.defaults().values();
@@ -225,12 +229,7 @@ final class CitationFinder {
     } else if (source instanceof TicketNeed need) {
       return Stream.of(constraint(need.resource(), need.id()));
     } else if (source instanceof NodeAttribute attribute) {
-      return Stream.of(
-          leaf(
-              Kind.NODE_ATTRIBUTE,
-              nodeName.apply(attribute.node()),
-              attribute.name(),
-              attribute.value()));
+      return Stream.of(citeAttribute(attribute));
     } else if (source instanceof RecordedFailCount failures) {
       return Stream.of(failure(failures.baseName(), failures.node()));
     } else if (source instanceof RecordedResult result && !result.endedAsExpected()) {
@@ -250,6 +249,13 @@ final class CitationFinder {
 
   private static Cause constraint(String resource, String id) {
     return leaf(Kind.CONSTRAINT, resource, id, "");
+  }
+
+  private Cause citeAttribute(NodeAttribute attribute) {
+    String node = nodeName.apply(attribute.node());
+    boolean isTransient =
+        status.findNode(node).filter(report -> report.attributes().containsKey(attribute.name())).isPresent();
+    return leaf(new StateReference(Kind.NODE_ATTRIBUTE, node, attribute.name(), isTransient), attribute.value());
   }
 
   private static Cause leaf(Kind kind, String owner, String name, String value) {

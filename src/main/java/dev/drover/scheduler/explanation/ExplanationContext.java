@@ -144,7 +144,7 @@ final class ExplanationContext {
       }
     }
     this.citations =
-        new CitationFinder(tracer, trace.state().configuration(), conclusions, this::nodeName);
+        new CitationFinder(tracer, trace.state(), conclusions, this::nodeName);
     this.onlineNodes = StoppedResourceExplainer.findOnlineNodes(decision);
     this.activeNames =
         decision

@@ -348,6 +348,7 @@ final class FactExplainer {
                 new Failure(
                     null,
                     result.operation(),
+                    Task.MONITOR.matches(result.operation()) && result.intervalMs() == 0,
                     context.nodeName(result.node()),
                     OcfExitCode.describe(result.rc()).toLowerCase(Locale.ROOT)));
   }
@@ -361,6 +362,7 @@ final class FactExplainer {
                 new Failure(
                     null,
                     failed.operation().text(),
+                    failed.operation() == Task.MONITOR && failed.intervalMs() == 0,
                     context.nodeName(node),
                     failed.describeError()));
   }
@@ -383,6 +385,7 @@ final class FactExplainer {
                             new Failure(
                                 InstanceName.primitiveOf(history.resource()),
                                 own.task(),
+                                own.isProbe(),
                                 own.node(),
                                 own.error())))
         .findFirst()

@@ -1,5 +1,6 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.NodeKind;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
@@ -43,6 +44,9 @@ public final class OnDemandExplanation implements DecisionExplanation {
   private volatile @Nullable List<StoppedResource> stoppedResources;
 
   private volatile @Nullable OnDemandExplanation ofWholeCluster;
+
+  /** The plain words of a running cluster, which each request for the status needs again. */
+  private volatile @Nullable OnDemandExplanation withDates;
 
   private OnDemandExplanation(
       Decision decision,
@@ -217,6 +221,13 @@ public final class OnDemandExplanation implements DecisionExplanation {
   }
 
   @Override
+  public Optional<String> explainFencing(NodeAssessment node) {
+    return Optional.ofNullable(node.uncleanReason())
+        .filter(reported -> style.isPlain())
+        .map(reported -> Sentences.clause(new Reason.Reported(node.name(), reported), style));
+  }
+
+  @Override
   public DecisionExplanation withFencingErrors(Map<String, String> errors) {
     return errors.equals(fencingErrors)
         ? this
@@ -225,9 +236,20 @@ public final class OnDemandExplanation implements DecisionExplanation {
 
   @Override
   public DecisionExplanation inPlainWords(@Nullable Instant start, List<Decision> before) {
+    if (start != null || !before.isEmpty()) {
+      return inStyle(new Style(true, start), before);
+    }
+    OnDemandExplanation known = withDates;
+    if (known == null) {
+      known = inStyle(Style.PLAIN, List.of());
+      withDates = known;
+    }
+    return known;
+  }
+
+  private OnDemandExplanation inStyle(Style other, List<Decision> before) {
     OnDemandExplanation plain =
-        new OnDemandExplanation(
-            decision, state, tracer, fencingErrors, new Style(true, start), before);
+        new OnDemandExplanation(decision, state, tracer, fencingErrors, other, before);
     ExplanationContext known = context;
     if (known != null) {
       plain.context =

@@ -202,7 +202,7 @@ final class PastEventFinder {
       if (!context.onlineNodes.contains(node)) {
         return Optional.of(Topic.WAS_LOST.of(node));
       } else if (failure != null) {
-        Reason failed = Relation.TASK_FAILED.of(provider.baseName(), failure.task());
+        Reason failed = Relation.TASK_FAILED.of(provider.baseName(), failure.operation(context.style));
         return Optional.of(new Noted(failed, List.of(Topic.QUOTED.of(failure.error()))));
       } else if (context.nodeNamed(node).orElseThrow().standby()) {
         return Optional.of(Topic.WAS_PUT_INTO_STANDBY.of(node));
@@ -306,7 +306,7 @@ final class PastEventFinder {
   }
 
   /**
-   * Keeps a later fencing from reading as the cause of a placement.
+   * Keeps a later loss or fencing from reading as the cause of a placement.
    *
    * @param obstacles why the other nodes are not possible
    */
@@ -316,9 +316,20 @@ final class PastEventFinder {
         .filter(
             location ->
                 others.stream()
-                    .anyMatch(other -> wasThereBeforeFencing(primitive, role, node, other)))
+                    .anyMatch(
+                        other ->
+                            wasThereBeforeFencing(primitive, role, node, other)
+                                || isUnrelatedLoss(location, node, other)))
         .<Reason>map(location -> new ThereSince(location.since(), obstacles))
         .orElse(obstacles);
+  }
+
+  /** Whether another node is lost and not fenced, but the resource has never left its own. */
+  private boolean isUnrelatedLoss(Location location, String node, String other) {
+    return context.style.isPlain()
+        && location.node().equals(node)
+        && location.moves().isEmpty()
+        && context.nodeNamed(other).filter(lost -> !lost.online() && lost.uncleanReason() != null).isPresent();
   }
 
   private Moved explain(Move move, ResourceAssessment primitive) {

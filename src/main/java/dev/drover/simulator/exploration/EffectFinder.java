@@ -353,42 +353,52 @@ public final class EffectFinder {
     return view.assessment().resourcesNamed(service.id()).flatMap(ResourceAssessment::primitives);
   }
 
-  private Effect staysDown(String reason, @Nullable StoppedResource part) {
-    return new Effect(service.id(), Kind.STAYS_DOWN, List.of(), Duration.ZERO, reason, null, part);
+  private Effect staysDown(String reason) {
+    return new Effect(service.id(), Kind.STAYS_DOWN, List.of(), Duration.ZERO, reason, null);
   }
 
   private Effect explainOutage() {
     Optional<PartitionView> found = findDecidingView();
     if (found.isEmpty()) {
-      return staysDown("no node is left", null);
+      return staysDown("no node is left");
     }
     if (end.pairWait() != null) {
-      return staysDown(end.pairWait().sentence(), null);
+      return staysDown(end.pairWait().sentence());
     }
     PartitionView view = found.get();
     Optional<UnnoticedDeath> unnoticed = findUnnoticedDeath();
     if (unnoticed.isPresent()) {
-      return staysDown(unnoticed.get().sentence(), null);
+      return staysDown(unnoticed.get().sentence());
     }
     Optional<StalledHandover> handover = StalledHandover.find(service.id(), last);
     if (handover.isPresent()) {
-      return staysDown(handover.get().cause(), null);
+      return staysDown(handover.get().cause());
     }
     DecisionExplanation explanation = view.decision().explanation();
-    Optional<StoppedResource> stopped =
-        promoted.isEmpty()
-            ? explanation.stoppedPartsOf(service.id()).stream().findFirst()
-            : Optional.empty();
-    String reason =
-        stopped
-            .map(StoppedResource::sentence)
-            .or(() -> explanation.explainBriefly(service.id()).map(SubjectExplanation::sentence))
-            .orElse("the cluster does not recover " + service.id());
-    return staysDown(
-        reason,
-        stopped
+    return new Effect(
+        service.id(),
+        Kind.STAYS_DOWN,
+        List.of(),
+        Duration.ZERO,
+        describeOutage(explanation),
+        null,
+        describeOutage(explanation.inPlainWords(null, List.of())),
+        findStoppedPart(explanation)
             .or(() -> explanation.stoppedResources().stream().filter(this::isPart).findFirst())
             .orElse(null));
+  }
+
+  private Optional<StoppedResource> findStoppedPart(DecisionExplanation explanation) {
+    return promoted.isEmpty()
+        ? explanation.stoppedPartsOf(service.id()).stream().findFirst()
+        : Optional.empty();
+  }
+
+  private String describeOutage(DecisionExplanation explanation) {
+    return findStoppedPart(explanation)
+        .map(StoppedResource::sentence)
+        .or(() -> explanation.explainBriefly(service.id()).map(SubjectExplanation::sentence))
+        .orElse("the cluster does not recover " + service.id());
   }
 
   private boolean isPart(StoppedResource stopped) {

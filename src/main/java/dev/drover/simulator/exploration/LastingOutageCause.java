@@ -42,7 +42,7 @@ final class LastingOutageCause {
   }
 
   Outage find() {
-    String reason = Objects.requireNonNull(effect.reason());
+    String reason = Objects.requireNonNull(effect.plainReason());
     String cause = reason.endsWith(".") ? reason.substring(0, reason.length() - 1) : reason;
     return findWithoutUsableNode()
         .orElseGet(() -> new Outage(service.id(), null, cause, findRemedy(), true));

@@ -1,6 +1,5 @@
 package dev.drover.simulator.exploration;
 
-import dev.drover.format.Prose;
 import dev.drover.model.Grouping;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -110,9 +109,9 @@ public record OutageSummary(FaultTable table, @Nullable Duration limit) {
           .map(time -> "Every outage ends, the longest after " + time)
           .orElse("No fault in the table causes an outage");
     }
-    return "A service stays down after %s (%s)%s"
+    return "A service stays down after %d of the faults (%s)%s"
         .formatted(
-            Prose.count(lasting, "fault"),
+            lasting,
             counted == 0 ? "unavoidably" : counted + " avoidable",
             longest.map(time -> "; the longest outage that ends takes " + time).orElse(""));
   }
@@ -124,8 +123,8 @@ public record OutageSummary(FaultTable table, @Nullable Duration limit) {
         .map(
             time ->
                 exceedsLimit()
-                    ? "FAILED: the downtime exceeds %s after %s"
-                        .formatted(time, Prose.count(countFaults(this::exceedsLimit), "fault"))
+                    ? "FAILED: the downtime exceeds %s after %d of the faults"
+                        .formatted(time, countFaults(this::exceedsLimit))
                     : "No avoidable outage is longer than " + time);
   }
 }

@@ -42,7 +42,7 @@ final class OccurrenceFactory {
         OccurrenceKind.EVENT,
         node,
         resource,
-        event.description(),
+        EventText.of(event),
         null,
         false,
         false,

@@ -58,7 +58,7 @@ public final class TextTimeline {
   private void addStartup(Startup startup, StepReport step) {
     step.appliedEvents().stream()
         .filter(applied -> !(applied.event() instanceof TimePasses))
-        .forEach(applied -> addLine(applied.time(), List.of(applied.event().description())));
+        .forEach(applied -> addLine(applied.time(), List.of(EventText.of(applied.event()))));
     addLine(start.plus(startup.end()), List.of(startup.summary()));
     ScenarioReport.describeResults(step, false).forEach(line -> table.add(List.of(line)));
   }
@@ -66,7 +66,7 @@ public final class TextTimeline {
   private void addStep(StepReport step) {
     List<Row> rows = new ArrayList<>();
     for (StepReport.AppliedEvent applied : step.appliedEvents()) {
-      rows.add(new Row(applied.time(), applied.time(), List.of(applied.event().description())));
+      rows.add(new Row(applied.time(), applied.time(), List.of(EventText.of(applied.event()))));
     }
     for (StepReport.DecisionRound round : step.rounds()) {
       round.performedActions().stream()

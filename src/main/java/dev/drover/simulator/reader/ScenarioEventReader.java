@@ -1,5 +1,6 @@
 package dev.drover.simulator.reader;
 
+import dev.drover.simulator.scenario.ScenarioWarning;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.Prose;
 import dev.drover.format.yaml.ConstraintReader;
@@ -111,12 +112,19 @@ final class ScenarioEventReader {
   private final KnownNames names;
   private final List<String> witnesses;
   private final AgentEventReader agentEventReader;
+  private final ActionPatternReader actionReader;
 
   ScenarioEventReader(ProblemCollector problemCollector, Configuration configuration) {
     this.problemCollector = problemCollector;
     this.names = KnownNames.of(configuration, problemCollector);
     this.witnesses = StatedWitnesses.of(configuration).orElse(List.of());
     this.agentEventReader = new AgentEventReader(problemCollector, names);
+    this.actionReader = new ActionPatternReader(problemCollector, names);
+  }
+
+  /** Returns the parts of the events read so far that have no effect. */
+  List<ScenarioWarning> warnings() {
+    return actionReader.warnings();
   }
 
   List<ScenarioEvent> read(YamlNode event) {
@@ -288,8 +296,7 @@ final class ScenarioEventReader {
             List.of("action", "event", "occurrence", "optional"),
             problemCollector);
     ActionPattern action =
-        new ActionPatternReader(problemCollector, names)
-            .read(
+        actionReader.read(
                 new YamlNode.Scalar(
                     mapReader.requiredText("action"), false, mapReader.valuePosition("action")));
     YamlNode written = mapReader.requiredNode("event");

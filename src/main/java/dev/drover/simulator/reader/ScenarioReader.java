@@ -1,5 +1,6 @@
 package dev.drover.simulator.reader;
 
+import java.util.stream.Stream;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.InputFile;
@@ -189,7 +190,7 @@ public final class ScenarioReader {
                 mapReader.node("cluster") instanceof YamlNode.Scalar file
                     ? folder.resolve(file.value()).toString()
                     : null,
-                expectations.warnings()),
+                Stream.concat(events.warnings().stream(), expectations.warnings().stream()).toList()),
             mapReader.oneOf("remote-nodes", List.of("connections")) != null);
     problemCollector.throwIfAny();
     return scenario;

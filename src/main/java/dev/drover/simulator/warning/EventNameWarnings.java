@@ -165,11 +165,13 @@ final class EventNameWarnings {
 
   private void checkRemoval(String name, String owner, Collection<String> present, int line) {
     if (!present.contains(name)) {
-      warn(
-          line,
-          "%s has no setting `%s`, so removing it changes nothing".formatted(owner, name),
-          name,
-          present);
+      warnings.add(
+          ScenarioWarning.of(
+              line,
+              Kind.UNKNOWN_NAME,
+              "%s has no setting `%s`, so removing it changes nothing".formatted(owner, name),
+              Objects.requireNonNullElse(
+                  SpellingSuggestion.hint(name, present), "set it in an earlier step, or remove this event")));
     }
   }
 

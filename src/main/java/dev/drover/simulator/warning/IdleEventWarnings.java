@@ -1,5 +1,8 @@
 package dev.drover.simulator.warning;
 
+import dev.drover.simulator.cluster.SimulatedMachines;
+import dev.drover.model.Role;
+import java.time.Instant;
 import dev.drover.model.status.InstanceName;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.AppliedEvent;
@@ -42,11 +45,20 @@ final class IdleEventWarnings {
                   step,
                   "no earlier event has caused the fault that it ends",
                   "cause that fault first"));
+        } else if (event instanceof ScenarioEvent.Switchover move
+            && servesOnTarget(move, step, applied.time())) {
+          warnings.add(warn(event, step, "it serves there already", "name another node"));
         }
         earlier.add(event);
       }
     }
     return warnings;
+  }
+
+  private static boolean servesOnTarget(ScenarioEvent.Switchover move, StepReport step, Instant time) {
+    return ServiceNames.primitivesOf(step.configuration(), move.resource())
+        .map(part -> SimulatedMachines.rolesByMachine(step.servicesAt(time), part).get(move.node()))
+        .allMatch(role -> role != null && role != Role.UNPROMOTED);
   }
 
   /** The check for double votes assumes a chain even if the configuration has none. */

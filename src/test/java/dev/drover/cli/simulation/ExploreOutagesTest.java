@@ -49,7 +49,7 @@ class ExploreOutagesTest {
             "  remedy: shorten that timeout",
             "No violation in")
         .endsWith(
-            "A service stays down after 2 faults (unavoidably); the longest outage that ends takes 203 s.\n");
+            "A service stays down after 2 of the faults (unavoidably); the longest outage that ends takes 203 s.\n");
   }
 
   @Test
@@ -58,7 +58,7 @@ class ExploreOutagesTest {
         .endsWith("No avoidable outage is longer than 203 s.\n");
     assertThat(explore(SOUND, " --max-downtime 202s").expect(1))
         .contains("TOO LONG: web, 203 s")
-        .endsWith("FAILED: the downtime exceeds 202 s after 1 fault.\n");
+        .endsWith("FAILED: the downtime exceeds 202 s after 1 of the faults.\n");
     assertThat(
             explore(SOUND, " --max-downtime 202s --output-as=json").expect(1).replaceAll("\\s", ""))
         .contains(

@@ -44,6 +44,16 @@ class FirstCauseTest {
       simulate --timeline scenarios/tickets/fence-the-promoted.yaml | ticket was revoked | deadman
       simulate --timeline scenarios/fencing/priority-delay.yaml | fence a as b sees it, a does not answer | peer is
       simulate --timeline scenarios/migration/target-is-lost-before-arrival.yaml | stop vm a it moves to c, because a is in standby | the fencing of b
+      why after scenarios/groups/blocked-member-of-an-instance.yaml | because of the start of second:1 on b | first
+      why web @unhealthy.feature | $ drover node attribute n1 '#health-disk=' | attribute unset
+      simulate --timeline @mail.feature:17 | its probe on mx2 failed | monitor
+      simulate --timeline @mail.feature:20 | it moves to mx2, because postfix cannot run on mx1 | cannot follow
+      simulate --timeline @mail.feature:26 | it moves to mx2, because of an operator's move | by a command
+      simulate --timeline @mail.feature:26 | mx1 leaves standby | gets
+      why disk @mail.feature:33 | disk runs on mx1: it has been there since | runs on mx1: mx2
+      simulate --timeline scenarios/promotion/demotion-fails-and-blocks.yaml | (its demotion has failed) | its stop
+      explore @three-members.yaml | n1 has to be fenced first, because it does not answer | peer is
+      explore --output-as=json @three-members.yaml | because peer is no longer part of the cluster | because it does not answer
       """)
   void namesTheCause(String command, String cause, String misleading) {
     assertThat(run(command.replace("@", INPUTS))).contains(cause).doesNotContain(misleading);

@@ -229,7 +229,7 @@ public final class StatusReporter {
     List<String> warnings = warnings();
     return machines -> {
       Decision decision = decide.get().decision();
-      ClusterObservation observation = observe.apply(decision);
+      ClusterObservation observation = observe.apply(decision.withExplanation(inWordsFor(command, decision.explanation())));
 
       LastChange lastChange = snapshot.lastChange();
       return new ClusterStatusData(
@@ -254,8 +254,12 @@ public final class StatusReporter {
           machines.addTo(ClusterProblemFinder.find(observation)).stream()
               .map(observation.hosts()::applyTo)
               .toList(),
-          explain.apply(decision).stoppedResources());
+          inWordsFor(command, explain.apply(decision)).stoppedResources());
     };
+  }
+
+  private static DecisionExplanation inWordsFor(ShowStatus command, DecisionExplanation explanation) {
+    return command.isJson() || command.isXml() ? explanation : explanation.inPlainWords(null, List.of());
   }
 
   /**

@@ -84,7 +84,7 @@ final class ClauseWording {
 
   String via(Via via, String node) {
     return wording.say(
-        Phrases.of(via.link(), wording.is(Length.SHORT)),
+        wording.glossary().of(via.link(), node),
         via.name(),
         wording.of(via.reason()),
         wording.list(List.of(node)));

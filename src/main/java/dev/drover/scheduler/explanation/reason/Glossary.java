@@ -1,5 +1,7 @@
 package dev.drover.scheduler.explanation.reason;
 
+import dev.drover.scheduler.explanation.reason.Wording.Length;
+import dev.drover.scheduler.explanation.reason.Reason.Link;
 import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
 import dev.drover.scheduler.explanation.reason.NodeScore.Origin;
 import java.util.Map;
@@ -78,8 +80,19 @@ final class Glossary {
     return predicate == null ? reported : wording.say(subject + tense.apply(predicate), node);
   }
 
+  /** Returns the phrase for a link. "Cannot follow" would seem to be about the new node. */
+  String of(Link link, String node) {
+    boolean isShort = wording.is(Length.SHORT);
+    return wording.style().isPlain() && isShort && link == Link.DEPENDENT_BANNED && !node.isEmpty()
+        ? "%1$s cannot run on %3$s: %2$s"
+        : Phrases.of(link, isShort);
+  }
+
   /** Returns a noun phrase for a factor, without its owners. */
   String of(Factor factor) {
+    if (wording.style().isPlain() && factor.origin() == Origin.MOVE_COMMAND) {
+      return "an operator's move";
+    }
     String given = Phrases.of(factor);
     return wording.style().isPlain() && factor.origin() == Origin.BUILT_IN_RULE
         ? OF_SCORES.entrySet().stream()

@@ -51,11 +51,12 @@ final class ObstacleWording {
   }
 
   String of(Failure failure) {
+    String operation = failure.operation(wording.style());
     return failure.resource() == null
         ? wording.say(
-            "its %2$s on %1$s failed (%3$s)", failure.node(), failure.task(), failure.error())
+            "its %2$s on %1$s failed (%3$s)", failure.node(), operation, failure.error())
         : "the %s of %s failed there (%s)"
-            .formatted(failure.task(), failure.resource(), failure.error());
+            .formatted(operation, failure.resource(), failure.error());
   }
 
   String of(FailureCount failures) {

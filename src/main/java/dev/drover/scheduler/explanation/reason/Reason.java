@@ -1,5 +1,6 @@
 package dev.drover.scheduler.explanation.reason;
 
+import dev.drover.model.task.Task;
 import dev.drover.model.Score;
 import dev.drover.model.config.ConditionExpression;
 import dev.drover.model.fact.Colocation;
@@ -407,9 +408,15 @@ public sealed interface Reason {
    * A failed operation.
    *
    * @param resource null for the resource that is being explained
+   * @param task as in the configuration, where a probe is a monitor
    */
-  record Failure(@Nullable String resource, String task, String node, String error)
+  record Failure(@Nullable String resource, String task, boolean isProbe, String node, String error)
       implements Reason {
+    /** Returns what the operation is called. */
+    public String operation(Style style) {
+      return isProbe && style.isPlain() ? Task.PROBE.text() : task;
+    }
+
     @Override
     public String clause(Wording wording) {
       return wording.obstacles().of(this);

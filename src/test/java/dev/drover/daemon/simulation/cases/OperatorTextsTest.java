@@ -41,6 +41,19 @@ class OperatorTextsTest {
   }
 
   @Test
+  void statusExplainsALostNodeInPlainWordsExceptInJson() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      cluster.cutPower("n1");
+      cluster.cutPower("n2");
+      cluster.awaitProblem("n1 is not fenced yet, although it does not answer");
+
+      assertThat(cluster.status()).doesNotContain("peer is");
+      assertThat(cluster.succeed("status", Map.of("as", "json")))
+          .contains("n1 is not fenced yet, because peer is no longer part of the cluster");
+    }
+  }
+
+  @Test
   void statusOfStartingSingleMemberAwaitsElection() {
     try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(1, 0))) {
       cluster.boot("n1");

@@ -56,7 +56,7 @@ class ExploreMatchesDaemonsTest {
           "|",
           "starter-icon pair: (node1 loses its network|check block of validator fails on node1)",
           "starter-cometbft pair: validator dies on node1",
-          "starter-ethereum pair: node1 loses its network",
+          "starter-ethereum pair: (node1 loses its network|validator falls behind on node1)",
           "starter-postgresql pair: node1 loses power",
           "starter-proxy pair: check up of haproxy fails on node1",
           "starter-unfenced-proxy pair: node1 loses its network",
