@@ -20,9 +20,9 @@ import java.util.TreeMap;
  * Asks a decision why it moves or restarts healthy resources, so that {@code drover why} can still
  * tell when the rule or score that decided is gone.
  *
- * <p>The answer takes a second decision. It is asked for once for each move, for a restart until that
- * has begun, never while a failover waits, and not in very large clusters. A restart during a recovery is explained when the
- * recovery is over.
+ * <p>The answer takes a second decision. It is asked for once for each move, for a restart until
+ * that has begun, never while a failover waits, and not in very large clusters. A restart during a
+ * recovery is explained when the recovery is over.
  */
 final class DepartureReasons {
   private static final int MAX_PRIMITIVES = 500;

@@ -1,7 +1,7 @@
 package dev.drover.simulator;
 
-import dev.drover.model.task.Task;
 import dev.drover.model.Role;
+import dev.drover.model.task.Task;
 import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.cluster.DetectionDelay;
 import dev.drover.simulator.cluster.PerformedAction;

@@ -69,7 +69,6 @@ class SuggestedCommandsTest {
   void eachCommandChangesTheOutcome() throws IOException {
     List<Suggestion> suggestions =
         files().parallelStream().flatMap(file -> findSuggestions(file).stream()).toList();
-    System.out.println("SUGGESTIONS " + suggestions.size() + " " + suggestions.stream().flatMap(each -> each.commands.stream()).collect(java.util.stream.Collectors.groupingBy(Remedy::kind, java.util.stream.Collectors.counting())));
 
     assertThat(suggestions.parallelStream().flatMap(each -> follow(each).stream()).toList())
         .isEmpty();
@@ -103,19 +102,26 @@ class SuggestedCommandsTest {
       for (SubjectExplanation answer : askWhy(steps.get(i))) {
         for (List<StateReference> change : answer.changes()) {
           List<Remedy> commands =
-              change.stream().flatMap(each -> StateReferenceCommands.remedyFor(each).stream()).toList();
+              change.stream()
+                  .flatMap(each -> StateReferenceCommands.remedyFor(each).stream())
+                  .toList();
           if (commands.size() == change.size() && known.add(List.of(commands, true))) {
             found.add(new Suggestion(file, scenario, i + 1, answer, commands, true));
           }
         }
         for (Remedy advice : answer.advice()) {
-          if (!advice.words().isEmpty() && known.add(List.of(advice, false))) {
+          if (changesSomething(advice) && known.add(List.of(advice, false))) {
             found.add(new Suggestion(file, scenario, i + 1, answer, List.of(advice), false));
           }
         }
       }
     }
     return found;
+  }
+
+  /** The advice to configure a device has a command that only lists the present ones. */
+  private static boolean changesSomething(Remedy advice) {
+    return !advice.words().isEmpty() && advice.kind() != RemedyKind.CONFIGURE_DEVICE;
   }
 
   private static Scenario read(Path file) {
@@ -135,7 +141,10 @@ class SuggestedCommandsTest {
     DecisionExplanation explanation = view.decision().explanation();
     return Stream.concat(
             explanation.stoppedResources().stream().map(StoppedResource::resource),
-            view.assessment().primitives().filter(ResourceAssessment::blocked).map(ResourceAssessment::id))
+            view.assessment()
+                .primitives()
+                .filter(ResourceAssessment::blocked)
+                .map(ResourceAssessment::id))
         .distinct()
         .flatMap(name -> explanation.explain(name).stream())
         .toList();
@@ -155,7 +164,8 @@ class SuggestedCommandsTest {
     StepReport after = simulator.run(new Step(null, events, List.of()), List.of());
     String subject = suggestion.answer.subject();
     DecisionExplanation explanation = after.views().get(0).decision().explanation();
-    String sentence = explanation.explainBriefly(subject).map(SubjectExplanation::sentence).orElse("");
+    String sentence =
+        explanation.explainBriefly(subject).map(SubjectExplanation::sentence).orElse("");
     boolean hasHelped =
         suggestion.isPromise
             ? wasActivated(subject, after)
@@ -181,7 +191,8 @@ class SuggestedCommandsTest {
             each ->
                 each.action().task().isStartOrPromote()
                     && InstanceName.primitiveOf(resource)
-                        .equals(InstanceName.primitiveOf(String.valueOf(each.action().resource()))));
+                        .equals(
+                            InstanceName.primitiveOf(String.valueOf(each.action().resource()))));
   }
 
   private static List<ScenarioEvent> eventsOf(Remedy command, Configuration configuration) {
@@ -197,7 +208,8 @@ class SuggestedCommandsTest {
           List.of(
               new AgentEvent.FencingDeviceRepaired(subject),
               new ScenarioEvent.TimePasses(Duration.ofMinutes(20)));
-      case UNSET_CLUSTER_OPTION -> List.of(new ConfigurationChange.ClusterOptions(Map.of(subject, "")));
+      case UNSET_CLUSTER_OPTION ->
+          List.of(new ConfigurationChange.ClusterOptions(Map.of(subject, "")));
       case ENABLE_RESOURCE ->
           List.of(new ConfigurationChange.ResourceOptions(subject, Map.of("target-role", "")));
       case UNSET_RESOURCE_OPTION ->
@@ -205,13 +217,18 @@ class SuggestedCommandsTest {
       case END_STANDBY -> unsetAttribute(subject, "standby");
       case END_NODE_MAINTENANCE -> unsetAttribute(subject, "maintenance");
       case UNSET_ATTRIBUTE -> unsetAttribute(subject, command.detail());
-      case UNSET_TRANSIENT_ATTRIBUTE -> List.of(new NodeEvent.AttributeChanged(subject, command.detail(), ""));
+      case UNSET_TRANSIENT_ATTRIBUTE ->
+          List.of(new NodeEvent.AttributeChanged(subject, command.detail(), ""));
       case GRANT_TICKET -> List.of(new ScenarioEvent.TicketChanged(subject, true, false));
       case CLEAR_MOVES ->
           configuration.locations().stream()
-              .filter(each -> LocationConstraint.isMadeByCommand(each.id()) && subject.equals(each.resource()))
+              .filter(
+                  each ->
+                      LocationConstraint.isMadeByCommand(each.id())
+                          && subject.equals(each.resource()))
               .<ScenarioEvent>map(each -> new ConfigurationChange.ConstraintRemoved(each.id()))
               .toList();
+      // Without an event, nothing changes, so the test reports the command.
       default -> List.of();
     };
   }

@@ -89,7 +89,9 @@ final class NodeObservations {
     String reason = node.uncleanReason();
     if (reason != null) {
       Optional<String> plain = decision.explanation().explainFencing(node);
-      facts.add(new ObservedFencing(name, plain.orElse(reason), findFencingError(name).orElse(null), plain.isPresent()));
+      facts.add(
+          new ObservedFencing(
+              name, plain.orElse(reason), findFencingError(name).orElse(null), plain.isPresent()));
     }
     if (node.leftRunningCondition() != RecoveryWaitCondition.NOTHING
         && !observation.awaitsLostMember(name)) {

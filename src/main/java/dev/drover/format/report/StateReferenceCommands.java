@@ -1,6 +1,5 @@
 package dev.drover.format.report;
 
-import org.jspecify.annotations.Nullable;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.plan.DecisionExplanation.IneffectiveMove;
@@ -9,6 +8,7 @@ import dev.drover.model.problem.Remedy;
 import dev.drover.model.problem.RemedyKind;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Returns the command that removes a part of the cluster state on which a decision is based.
@@ -62,7 +62,9 @@ public final class StateReferenceCommands {
     String node = attribute.owner();
     String name = attribute.name();
     if (attribute.isTransient()) {
-      return isTemporarySetting(attribute) ? RemedyKind.UNSET_TRANSIENT_ATTRIBUTE.of(node, name) : null;
+      return isTemporarySetting(attribute)
+          ? RemedyKind.UNSET_TRANSIENT_ATTRIBUTE.of(node, name)
+          : null;
     }
     return switch (name) {
       case "standby" -> RemedyKind.END_STANDBY.of(node);

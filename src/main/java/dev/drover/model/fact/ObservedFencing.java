@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param plainWords whether the report is for people, and not for programs
  */
 @InputFact(from = Stage.DIAGNOSE)
-public record ObservedFencing(String nodeName, String reason, @Nullable String error, boolean plainWords) {
+public record ObservedFencing(
+    String nodeName, String reason, @Nullable String error, boolean plainWords) {
   /** Creates the fact for a report to programs. */
   public ObservedFencing(String nodeName, String reason, @Nullable String error) {
     this(nodeName, reason, error, false);

@@ -1,7 +1,5 @@
 package dev.drover.scheduler.explanation;
 
-import dev.drover.model.status.ReportedClusterStatus;
-import dev.drover.model.status.ClusterState;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.ResourceConfig;
@@ -23,7 +21,9 @@ import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
 import dev.drover.model.plan.SubjectExplanation.Cause;
 import dev.drover.model.plan.SubjectExplanation.CitedRule;
+import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.rules.Conclusion;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.scheduler.explanation.reason.Reason;
@@ -254,8 +254,13 @@ final class CitationFinder {
   private Cause citeAttribute(NodeAttribute attribute) {
     String node = nodeName.apply(attribute.node());
     boolean isTransient =
-        status.findNode(node).filter(report -> report.attributes().containsKey(attribute.name())).isPresent();
-    return leaf(new StateReference(Kind.NODE_ATTRIBUTE, node, attribute.name(), isTransient), attribute.value());
+        status
+            .findNode(node)
+            .filter(report -> report.attributes().containsKey(attribute.name()))
+            .isPresent();
+    return leaf(
+        new StateReference(Kind.NODE_ATTRIBUTE, node, attribute.name(), isTransient),
+        attribute.value());
   }
 
   private static Cause leaf(Kind kind, String owner, String name, String value) {

@@ -143,8 +143,7 @@ final class ExplanationContext {
         resource.members().forEach(member -> parents.put(member.id(), resource.id()));
       }
     }
-    this.citations =
-        new CitationFinder(tracer, trace.state(), conclusions, this::nodeName);
+    this.citations = new CitationFinder(tracer, trace.state(), conclusions, this::nodeName);
     this.onlineNodes = StoppedResourceExplainer.findOnlineNodes(decision);
     this.activeNames =
         decision

@@ -1,6 +1,5 @@
 package dev.drover.scheduler.explanation;
 
-import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.NodeKind;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
@@ -10,6 +9,7 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.DecisionExplanation.IneffectiveMove;
 import dev.drover.model.plan.DefeatedRequest;
+import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StoppedResource;

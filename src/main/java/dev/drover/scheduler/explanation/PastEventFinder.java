@@ -202,7 +202,8 @@ final class PastEventFinder {
       if (!context.onlineNodes.contains(node)) {
         return Optional.of(Topic.WAS_LOST.of(node));
       } else if (failure != null) {
-        Reason failed = Relation.TASK_FAILED.of(provider.baseName(), failure.operation(context.style));
+        Reason failed =
+            Relation.TASK_FAILED.of(provider.baseName(), failure.operation(context.style));
         return Optional.of(new Noted(failed, List.of(Topic.QUOTED.of(failure.error()))));
       } else if (context.nodeNamed(node).orElseThrow().standby()) {
         return Optional.of(Topic.WAS_PUT_INTO_STANDBY.of(node));
@@ -315,21 +316,22 @@ final class PastEventFinder {
     return findLocation(primitive, role)
         .filter(
             location ->
-                others.stream()
-                    .anyMatch(
-                        other ->
-                            wasThereBeforeFencing(primitive, role, node, other)
-                                || isUnrelatedLoss(location, node, other)))
+                isUnrelatedLoss(obstacles, location, node)
+                    || others.stream()
+                        .anyMatch(other -> wasThereBeforeFencing(primitive, role, node, other)))
         .<Reason>map(location -> new ThereSince(location.since(), obstacles))
         .orElse(obstacles);
   }
 
   /** Whether another node is lost and not fenced, but the resource has never left its own. */
-  private boolean isUnrelatedLoss(Location location, String node, String other) {
+  private boolean isUnrelatedLoss(Reason obstacles, Location location, String node) {
     return context.style.isPlain()
         && location.node().equals(node)
         && location.moves().isEmpty()
-        && context.nodeNamed(other).filter(lost -> !lost.online() && lost.uncleanReason() != null).isPresent();
+        && obstacles
+            .all()
+            .anyMatch(
+                each -> each instanceof Reason.Via via && via.link() == Reason.Link.LOST_UNFENCED);
   }
 
   private Moved explain(Move move, ResourceAssessment primitive) {

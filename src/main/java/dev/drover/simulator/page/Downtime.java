@@ -36,7 +36,10 @@ final class Downtime {
       case DOWN -> time + " (still down)";
       case NOT_PROMOTED -> time + " (still not promoted)";
       case UNREACHABLE -> time + " (still without a network)";
-      case HALF_STOPPED -> time + " (its %s has failed)".formatted(availability.hasOnlyDemotionFailed() ? "demotion" : "stop");
+      case HALF_STOPPED ->
+          time
+              + " (its %s has failed)"
+                  .formatted(availability.hasOnlyDemotionFailed() ? "demotion" : "stop");
       case FAILING_CHECK -> time + " (a check still fails)";
     };
   }

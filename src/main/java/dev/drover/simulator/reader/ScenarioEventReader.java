@@ -1,6 +1,5 @@
 package dev.drover.simulator.reader;
 
-import dev.drover.simulator.scenario.ScenarioWarning;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.Prose;
 import dev.drover.format.yaml.ConstraintReader;
@@ -19,6 +18,7 @@ import dev.drover.simulator.scenario.ConfigurationChange;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
+import dev.drover.simulator.scenario.ScenarioWarning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -297,8 +297,8 @@ final class ScenarioEventReader {
             problemCollector);
     ActionPattern action =
         actionReader.read(
-                new YamlNode.Scalar(
-                    mapReader.requiredText("action"), false, mapReader.valuePosition("action")));
+            new YamlNode.Scalar(
+                mapReader.requiredText("action"), false, mapReader.valuePosition("action")));
     YamlNode written = mapReader.requiredNode("event");
     List<ScenarioEvent> events = new ArrayList<>();
     for (YamlNode item : YamlNodes.items(written)) {

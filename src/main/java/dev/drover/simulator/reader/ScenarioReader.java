@@ -1,6 +1,5 @@
 package dev.drover.simulator.reader;
 
-import java.util.stream.Stream;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.InputFile;
@@ -39,6 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -190,7 +190,8 @@ public final class ScenarioReader {
                 mapReader.node("cluster") instanceof YamlNode.Scalar file
                     ? folder.resolve(file.value()).toString()
                     : null,
-                Stream.concat(events.warnings().stream(), expectations.warnings().stream()).toList()),
+                Stream.concat(events.warnings().stream(), expectations.warnings().stream())
+                    .toList()),
             mapReader.oneOf("remote-nodes", List.of("connections")) != null);
     problemCollector.throwIfAny();
     return scenario;

@@ -171,7 +171,8 @@ final class EventNameWarnings {
               Kind.UNKNOWN_NAME,
               "%s has no setting `%s`, so removing it changes nothing".formatted(owner, name),
               Objects.requireNonNullElse(
-                  SpellingSuggestion.hint(name, present), "set it in an earlier step, or remove this event")));
+                  SpellingSuggestion.hint(name, present),
+                  "set it in an earlier step, or remove this event")));
     }
   }
 

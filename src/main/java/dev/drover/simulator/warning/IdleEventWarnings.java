@@ -1,13 +1,12 @@
 package dev.drover.simulator.warning;
 
-import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.model.Role;
-import java.time.Instant;
 import dev.drover.model.status.InstanceName;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.chain.ChainSource;
 import dev.drover.simulator.cluster.ServiceNames;
+import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;
@@ -16,6 +15,7 @@ import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
 import dev.drover.simulator.scenario.ScenarioWarning;
 import dev.drover.simulator.scenario.ScenarioWarning.Kind;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -55,7 +55,8 @@ final class IdleEventWarnings {
     return warnings;
   }
 
-  private static boolean servesOnTarget(ScenarioEvent.Switchover move, StepReport step, Instant time) {
+  private static boolean servesOnTarget(
+      ScenarioEvent.Switchover move, StepReport step, Instant time) {
     return ServiceNames.primitivesOf(step.configuration(), move.resource())
         .map(part -> SimulatedMachines.rolesByMachine(step.servicesAt(time), part).get(move.node()))
         .allMatch(role -> role != null && role != Role.UNPROMOTED);

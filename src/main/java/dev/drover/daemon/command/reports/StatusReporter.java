@@ -229,7 +229,8 @@ public final class StatusReporter {
     List<String> warnings = warnings();
     return machines -> {
       Decision decision = decide.get().decision();
-      ClusterObservation observation = observe.apply(decision.withExplanation(inWordsFor(command, decision.explanation())));
+      ClusterObservation observation =
+          observe.apply(decision.withExplanation(inWordsFor(command, decision.explanation())));
 
       LastChange lastChange = snapshot.lastChange();
       return new ClusterStatusData(
@@ -258,8 +259,11 @@ public final class StatusReporter {
     };
   }
 
-  private static DecisionExplanation inWordsFor(ShowStatus command, DecisionExplanation explanation) {
-    return command.isJson() || command.isXml() ? explanation : explanation.inPlainWords(null, List.of());
+  private static DecisionExplanation inWordsFor(
+      ShowStatus command, DecisionExplanation explanation) {
+    return command.isJson() || command.isXml()
+        ? explanation
+        : explanation.inPlainWords(null, List.of());
   }
 
   /**

@@ -1,9 +1,9 @@
 package dev.drover.scheduler.explanation.reason;
 
-import dev.drover.scheduler.explanation.reason.Wording.Length;
-import dev.drover.scheduler.explanation.reason.Reason.Link;
 import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
 import dev.drover.scheduler.explanation.reason.NodeScore.Origin;
+import dev.drover.scheduler.explanation.reason.Reason.Link;
+import dev.drover.scheduler.explanation.reason.Wording.Length;
 import java.util.Map;
 import java.util.function.Function;
 

@@ -53,8 +53,7 @@ final class ObstacleWording {
   String of(Failure failure) {
     String operation = failure.operation(wording.style());
     return failure.resource() == null
-        ? wording.say(
-            "its %2$s on %1$s failed (%3$s)", failure.node(), operation, failure.error())
+        ? wording.say("its %2$s on %1$s failed (%3$s)", failure.node(), operation, failure.error())
         : "the %s of %s failed there (%s)"
             .formatted(operation, failure.resource(), failure.error());
   }

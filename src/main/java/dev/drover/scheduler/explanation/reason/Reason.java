@@ -1,6 +1,5 @@
 package dev.drover.scheduler.explanation.reason;
 
-import dev.drover.model.task.Task;
 import dev.drover.model.Score;
 import dev.drover.model.config.ConditionExpression;
 import dev.drover.model.fact.Colocation;
@@ -10,6 +9,7 @@ import dev.drover.model.plan.StateReference;
 import dev.drover.model.problem.Remedy;
 import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Move;
+import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
 import dev.drover.scheduler.explanation.reason.NodeScore.Part;
 import java.util.ArrayList;
