@@ -2,6 +2,9 @@ package dev.drover.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.format.OptionScope;
+import dev.drover.format.OptionDefinition;
+import dev.drover.format.OptionCatalogue;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
 import dev.drover.format.report.StateReferenceCommands;
@@ -214,6 +217,7 @@ class SuggestedCommandsTest {
           List.of(new ConfigurationChange.ResourceOptions(subject, Map.of("target-role", "")));
       case UNSET_RESOURCE_OPTION ->
           List.of(new ConfigurationChange.ResourceOptions(subject, Map.of(command.detail(), "")));
+      case UNSET_RESOURCE_DEFAULT -> restoreDefault(subject, configuration);
       case END_STANDBY -> unsetAttribute(subject, "standby");
       case END_NODE_MAINTENANCE -> unsetAttribute(subject, "maintenance");
       case UNSET_ATTRIBUTE -> unsetAttribute(subject, command.detail());
@@ -231,6 +235,19 @@ class SuggestedCommandsTest {
       // Without an event, nothing changes, so the test reports the command.
       default -> List.of();
     };
+  }
+
+  /** No event removes a default, so each resource gets the built-in value instead. */
+  private static List<ScenarioEvent> restoreDefault(String option, Configuration configuration) {
+    String value =
+        OptionCatalogue.load()
+            .find(option, OptionScope.values())
+            .map(OptionDefinition::defaultValue)
+            .orElse("");
+    return configuration.resources().stream()
+        .<ScenarioEvent>map(
+            each -> new ConfigurationChange.ResourceOptions(each.id(), Map.of(option, value)))
+        .toList();
   }
 
   private static List<ScenarioEvent> unsetAttribute(String node, String name) {

@@ -31,7 +31,7 @@ final class EventText {
     boolean isOn = ValueParser.isTrue(value);
     return switch (name) {
       case "standby" -> owner + (isOn ? " goes into standby" : " leaves standby");
-      case "maintenance", "maintenance-mode" ->
+      case "maintenance" ->
           owner + (isOn ? " enters maintenance" : " leaves maintenance");
       default ->
           value.isEmpty()
