@@ -2,11 +2,11 @@ package dev.drover.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.format.OptionScope;
-import dev.drover.format.OptionDefinition;
-import dev.drover.format.OptionCatalogue;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
+import dev.drover.format.OptionCatalogue;
+import dev.drover.format.OptionDefinition;
+import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.report.StateReferenceCommands;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.config.Configuration;

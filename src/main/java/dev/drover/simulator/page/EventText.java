@@ -31,8 +31,7 @@ final class EventText {
     boolean isOn = ValueParser.isTrue(value);
     return switch (name) {
       case "standby" -> owner + (isOn ? " goes into standby" : " leaves standby");
-      case "maintenance" ->
-          owner + (isOn ? " enters maintenance" : " leaves maintenance");
+      case "maintenance" -> owner + (isOn ? " enters maintenance" : " leaves maintenance");
       default ->
           value.isEmpty()
               ? "%s of %s is removed".formatted(name, owner)
