@@ -18,6 +18,7 @@ import dev.drover.simulator.scenario.ConfigurationChange;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
+import dev.drover.simulator.scenario.ScenarioWarning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -111,12 +112,19 @@ final class ScenarioEventReader {
   private final KnownNames names;
   private final List<String> witnesses;
   private final AgentEventReader agentEventReader;
+  private final ActionPatternReader actionReader;
 
   ScenarioEventReader(ProblemCollector problemCollector, Configuration configuration) {
     this.problemCollector = problemCollector;
     this.names = KnownNames.of(configuration, problemCollector);
     this.witnesses = StatedWitnesses.of(configuration).orElse(List.of());
     this.agentEventReader = new AgentEventReader(problemCollector, names);
+    this.actionReader = new ActionPatternReader(problemCollector, names);
+  }
+
+  /** Returns the parts of the events read so far that have no effect. */
+  List<ScenarioWarning> warnings() {
+    return actionReader.warnings();
   }
 
   List<ScenarioEvent> read(YamlNode event) {
@@ -288,10 +296,9 @@ final class ScenarioEventReader {
             List.of("action", "event", "occurrence", "optional"),
             problemCollector);
     ActionPattern action =
-        new ActionPatternReader(problemCollector, names)
-            .read(
-                new YamlNode.Scalar(
-                    mapReader.requiredText("action"), false, mapReader.valuePosition("action")));
+        actionReader.read(
+            new YamlNode.Scalar(
+                mapReader.requiredText("action"), false, mapReader.valuePosition("action")));
     YamlNode written = mapReader.requiredNode("event");
     List<ScenarioEvent> events = new ArrayList<>();
     for (YamlNode item : YamlNodes.items(written)) {

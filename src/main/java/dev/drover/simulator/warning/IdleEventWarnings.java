@@ -1,10 +1,12 @@
 package dev.drover.simulator.warning;
 
+import dev.drover.model.Role;
 import dev.drover.model.status.InstanceName;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.chain.ChainSource;
 import dev.drover.simulator.cluster.ServiceNames;
+import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;
@@ -13,6 +15,7 @@ import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
 import dev.drover.simulator.scenario.ScenarioWarning;
 import dev.drover.simulator.scenario.ScenarioWarning.Kind;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -42,11 +45,21 @@ final class IdleEventWarnings {
                   step,
                   "no earlier event has caused the fault that it ends",
                   "cause that fault first"));
+        } else if (event instanceof ScenarioEvent.Switchover move
+            && servesOnTarget(move, step, applied.time())) {
+          warnings.add(warn(event, step, "it serves there already", "name another node"));
         }
         earlier.add(event);
       }
     }
     return warnings;
+  }
+
+  private static boolean servesOnTarget(
+      ScenarioEvent.Switchover move, StepReport step, Instant time) {
+    return ServiceNames.primitivesOf(step.configuration(), move.resource())
+        .map(part -> SimulatedMachines.rolesByMachine(step.servicesAt(time), part).get(move.node()))
+        .allMatch(role -> role != null && role != Role.UNPROMOTED);
   }
 
   /** The check for double votes assumes a chain even if the configuration has none. */
