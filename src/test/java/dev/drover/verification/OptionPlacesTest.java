@@ -9,6 +9,7 @@ import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.OptionUse;
 import dev.drover.format.OptionUse.Target;
+import dev.drover.model.config.ClientEndpoint;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.config.SignerConfig;
 import dev.drover.model.config.ValidatorKey;
@@ -36,7 +37,13 @@ class OptionPlacesTest {
       "checks: {block: {http: 'http://127.0.0.1:9000/api/v3', block-time: icon}}";
   private static final String ADDRESS = "hx" + "a".repeat(40);
   private static final Map<String, String> EXAMPLES =
-      Map.of(ValidatorKey.ADDRESS, ADDRESS, ValidatorKey.FOLLOWER_FILE, "/key.json");
+      Map.of(
+          ClientEndpoint.OPTION,
+          "192.0.2.10:80",
+          ValidatorKey.ADDRESS,
+          ADDRESS,
+          ValidatorKey.FOLLOWER_FILE,
+          "/key.json");
   private static final String OF_UNIT = "SERVICE UNIT UNIT_OR_SCRIPT";
   private static final String OF_OCF = "SERVICE OCF_AGENT";
 
