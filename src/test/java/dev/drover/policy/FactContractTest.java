@@ -57,6 +57,9 @@ class FactContractTest {
   private static final Map<String, String> READ_AFTER =
       Map.ofEntries(
           Map.entry("EvaluatedHistories", ASSESS),
+          Map.entry("FailureFallback", ASSESS),
+          // Built-in rules read this fact too, and its released stage is theirs.
+          Map.entry("FailureFallback ToleratedFailure", FENCE),
           Map.entry("HistoryEvaluator", ASSESS),
           Map.entry("HistoryReadOrder", ASSESS),
           Map.entry("DecisionStages", ASSESS),
@@ -201,7 +204,7 @@ class FactContractTest {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         String text = Files.readString(file);
         Set<String> names = new HashSet<>();
-        if (!file.startsWith(SCHEDULER.resolve("explanation"))) {
+        if (!onlyReports(file)) {
           use.matcher(new RuleSourceText(text).code())
               .results()
               .forEach(found -> names.add(found.group(1)));
@@ -216,5 +219,11 @@ class FactContractTest {
       }
     }
     return users;
+  }
+
+  /** Whether a class reads facts only to describe a decision, which it cannot change. */
+  private static boolean onlyReports(Path file) {
+    return file.startsWith(SCHEDULER.resolve("explanation"))
+        || (file.startsWith(SCHEDULER.resolve("review")) && !file.endsWith("FailureFallback.java"));
   }
 }
