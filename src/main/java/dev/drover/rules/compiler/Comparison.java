@@ -1,10 +1,12 @@
 package dev.drover.rules.compiler;
 
+import com.github.javaparser.ast.expr.BooleanLiteralExpr;
 import com.github.javaparser.ast.expr.Expression;
 import com.github.javaparser.ast.expr.LiteralExpr;
 import com.github.javaparser.ast.expr.LiteralStringValueExpr;
 import com.github.javaparser.ast.expr.UnaryExpr;
 import dev.drover.format.SpellingSuggestion;
+import dev.drover.model.fact.NodeAttribute;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.rules.compiler.ExpressionTypes.ValueKind;
 import dev.drover.rules.compiler.ExpressionTypes.ValueKind.Form;
@@ -68,6 +70,15 @@ record Comparison(
           PrintUtil.printNode(constant),
           "numbers on both sides, because `" + valueText + "` is text, and as text 9 is above 80",
           hasNumber ? formatComparison(isReversed, number, limit) : null);
+    }
+    if (fact == NodeAttribute.class
+        && valueText.equals("value")
+        && constant instanceof BooleanLiteralExpr truth
+        && (operator.equals("==") || operator.equals("!="))) {
+      return new Advice(
+          PrintUtil.printNode(constant),
+          "text to compare `value` with",
+          truth.getValue() == operator.equals("==") ? "isTrue()" : "!isTrue()");
     }
     if (isLiteral(constant)) {
       String right = formatLiteral(unquote(constant), kind).orElse(null);

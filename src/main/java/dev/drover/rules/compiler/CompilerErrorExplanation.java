@@ -69,6 +69,9 @@ record CompilerErrorExplanation(
               "Field Reader does not exist for declaration '[^']*' in '\\$\\w+ : (\\w+)'",
               (m, c) -> unknownMember(m.group(1), c.patternType(), c)),
           messagePattern(
+              "(\\w+) cannot be resolved or is not a field",
+              CompilerErrorExplanation::unknownField),
+          messagePattern(
               "The constructor (\\w+)(\\(.*\\)) is undefined",
               CompilerErrorExplanation::wrongConstructor),
           messagePattern(
@@ -205,6 +208,15 @@ record CompilerErrorExplanation(
         name,
         "a field or method of `" + simpleName + "`",
         new MemberHints(context.vocabulary()).forUnknownMember(name, type));
+  }
+
+  /** Explains an unknown name after a dot. The compiler does not say what is before the dot. */
+  private static CompilerErrorExplanation unknownField(MatchResult match, Context context) {
+    String name = match.group(1);
+    Matcher owner = Pattern.compile("([\\w$]+)\\." + name + "\\b").matcher(context.ruleText());
+    String constants =
+        owner.find() ? new MemberHints(context.vocabulary()).forConstant(owner.group(1)) : null;
+    return new CompilerErrorExplanation(1, name, "a constant or field that exists", constants);
   }
 
   private static CompilerErrorExplanation wrongConstructor(MatchResult match, Context context) {

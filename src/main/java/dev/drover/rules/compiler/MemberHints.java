@@ -2,6 +2,7 @@ package dev.drover.rules.compiler;
 
 import dev.drover.format.SpellingSuggestion;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,18 @@ record MemberHints(FactVocabulary vocabulary) {
           .orElse(null);
     }
     return SpellingSuggestion.hint(name, members);
+  }
+
+  /** Lists the constants of a type; null if it is unknown or has none. */
+  @Nullable String forConstant(String type) {
+    String constants =
+        vocabulary.find(type).stream()
+            .flatMap(found -> Stream.of(found.getFields()))
+            .filter(field -> Modifier.isStatic(field.getModifiers()))
+            .map(field -> "`" + field.getName() + "`")
+            .sorted()
+            .collect(Collectors.joining(", "));
+    return constants.isEmpty() ? null : "`" + type + "` has " + constants;
   }
 
   /**

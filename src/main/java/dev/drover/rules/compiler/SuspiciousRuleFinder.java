@@ -121,6 +121,7 @@ public final class SuspiciousRuleFinder {
         (file, parsed) -> {
           problems.addAll(OptionCheck.check(file, parsed, vocabulary));
           problems.addAll(TextOrderCheck.check(file, parsed, vocabulary));
+          problems.addAll(SettingComparisonCheck.check(file, parsed, vocabulary));
           problems.addAll(LateFailureCheck.check(file, parsed, vocabulary));
           problems.addAll(DiscardedFactCheck.check(file, parsed, vocabulary));
           problems.addAll(ImpossibleConditionCheck.check(file, parsed, vocabulary));

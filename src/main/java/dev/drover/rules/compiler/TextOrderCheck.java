@@ -79,7 +79,7 @@ record TextOrderCheck(String rule, ProblemLocator locator, List<RuleProblem> pro
   }
 
   private static String suggestComparison(String one, String other, String test) {
-    return "write `TextOrder.compareVersions(%s, %s)%s` for versions, `TextOrder.compareNames` for names, or compare numbers"
+    return "write `TextOrder.compareVersions(%s, %s)%s` for versions, or `TextOrder.compareNames` for names; read a number with `decimal` from an attribute, or with `decimal(NAME)` from an option"
         .formatted(one, other, test);
   }
 

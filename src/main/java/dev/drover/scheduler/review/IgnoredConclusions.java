@@ -6,6 +6,7 @@ import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.ColocationPair;
 import dev.drover.model.fact.ConfiguredPrimitive;
 import dev.drover.model.fact.DependsOn;
+import dev.drover.model.fact.Fence;
 import dev.drover.model.fact.MustStop;
 import dev.drover.model.fact.Node;
 import dev.drover.model.fact.NodeCapacity;
@@ -66,6 +67,8 @@ final class IgnoredConclusions {
   /** The facts whose fields of those names mean something else than a present resource. */
   private static final Set<Class<?>> WITH_OTHER_NAMES =
       Set.of(ClearFailCount.class, ProbeAgain.class, ShutdownOrderBetweenNodes.class);
+
+  private static final Set<String> FENCING_ACTIONS = Set.of("reboot", "off");
 
   private final DecisionFacts decision;
   private final Map<String, Resource> resources;
@@ -177,6 +180,11 @@ final class IgnoredConclusions {
   private Optional<Objection> checkValues(Object fact) {
     if (fact instanceof Colocation colocation) {
       return checkColocation(colocation);
+    }
+    if (fact instanceof Fence fence && !FENCING_ACTIONS.contains(fence.action())) {
+      return objection(
+          "only the actions `reboot` and `off` fence a node, and an unknown one counts as `off`",
+          "write one of the two, or bind the cluster option `fencing-action`");
     }
     if (fact instanceof PlacementStrategy strategy) {
       return checkStrategy(strategy);

@@ -105,6 +105,47 @@ class SilentRulesTest {
   }
 
   @Test
+  void fencingWithAnUnknownActionIsReported() throws IOException {
+    addRules(
+        folder,
+        "2-fence",
+        """
+        rule "Misspelt"
+        when
+          Unclean($n : node)
+        then
+          insertLogical(new Fence($n, "restart", "it is lost", 0));
+        end
+        rule "Correct"
+        when
+          Unclean($n : node)
+        then
+          insertLogical(new Fence($n, "off", "it is lost", 0));
+        end
+        """);
+    Path scenario =
+        write(
+            "lost.yaml",
+            """
+            scenario: s
+            cluster:
+              nodes: [a, b, c]
+              resources:
+                - {primitive: db, agent: "systemd:db"}
+                - {primitive: pdu, agent: "stonith:fence_apc", parameters: {pcmk_host_list: "a b c"}}
+            steps:
+              - step: everything starts
+              - when: [{fails: {resource: db, operation: stop, on: a}}, {standby: a}]
+            """);
+
+    Result result = run("simulate", "--timeline", scenario, "--rules", folder);
+
+    assertThat(result.err())
+        .contains("the rule `Misspelt` concludes `Fence", "only the actions `reboot` and `off`")
+        .doesNotContain("the rule `Correct`");
+  }
+
+  @Test
   void otherMissingFactIsOnlyReported() throws IOException {
     write(
         "policy.yaml",

@@ -34,6 +34,8 @@ class ComparisonCheckTest {
         "ClusterOption($v : value) Quorum(held == $v) ~ 4:34 `held` ~ held == ValueParser.isTrue($v)",
         "Quorum(held == \"true\") ~ 4:16 `\"true\"` ~ held == true",
         "Quorum(held == \"yes\") ~ 4:16 `\"yes\"` ~ held == true",
+        "NodeAttribute(value == true) ~ 4:24 `true` ~ isTrue()",
+        "NodeAttribute(value != true) ~ 4:24 `true` ~ !isTrue()",
         "Quorum(held == 1) ~ 4:16 `1` ~ held == true",
         "Placed(role == \"Started\") ~ 4:16 `\"Started\"` ~ role == Role.STARTED",
         "Placed(resource == Role.STARTED) ~ 4:8 `resource` ~",

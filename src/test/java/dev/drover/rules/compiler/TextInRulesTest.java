@@ -54,6 +54,14 @@ class TextInRulesTest {
   }
 
   @Test
+  void warningSaysHowToReadNumbers() {
+    List<RuleProblem> problems = new ArrayList<>();
+    Path folder = write(rule("A rule", "NodeAttribute($v : value) NodeAttribute(value < $v)"));
+    SuspiciousRuleFinder.readOutlines(RuleFolder.read(folder), VOCABULARY, problems);
+    assertThat(problems.get(0).suggestion()).contains("`decimal`", "`decimal(NAME)`");
+  }
+
+  @Test
   void versionsAreOrderedByTheirNumbers() {
     List<String> ascending =
         List.of("", "0.9", "2.9.1", "2.10.0-rc2", "2.10.0-rc10", "v2.10", "2.10.1", "10");

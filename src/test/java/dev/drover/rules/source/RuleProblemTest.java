@@ -52,6 +52,7 @@ class RuleProblemTest {
         "insertLogical(Standby.of($n));  | 6:17: found `Standby`, expected a fact that the file imports | add `import dev.drover.model.fact.Standby;`",
         "insertLogical(dev.drover.model.fact.Standby.afterFailur($n)); | 6:47: found `afterFailur`, expected a field or method of `Standby` | did you mean `afterFailure`?",
         "insertLogical(new Isolate($n, 1 + 30m)); | 6:37: found `30m`, expected a number without a unit | convert it to the unit of the field, such as `30 * 60` for 30 minutes in seconds",
+        "Object s = dev.drover.model.Score.NEGATIVE_INFINITY; | 6:37: found `NEGATIVE_INFINITY`, expected a constant or field that exists | `Score` has `INFINITY`, `LIMIT`, `MINUS_INFINITY`, `ZERO`",
         "insertLogical(new Usable($n))); | 6:31: found `)`, expected valid Java in the conclusion |",
         "insertLogical(new Usable($n))   | 6:32: found `end of line`, expected `;` in the conclusion |",
         "insertLogical(new Usable($n);   | 6:31: found `;`, expected `)` in the conclusion |",
