@@ -7,7 +7,9 @@ import dev.drover.model.contract.Stage;
 
 /**
  * A resource, the dependent, cannot be started or promoted unless another one, the provider, will
- * have the given role. This does not order their actions: add a {@link Precedes} for that.
+ * have the given role. This does not order their actions: add a {@link Precedes} for that. The
+ * dependent keeps running while the provider restarts or moves, unless you add a {@link
+ * RestartsWith}.
  *
  * @param dependent the dependent resource, of any kind
  * @param dependentRole {@code STARTED} if the dependent needs the provider to run at all, or {@code
@@ -27,7 +29,7 @@ public record DependsOn(
     Role providerRole,
     boolean onSameNode,
     boolean toKeepRole) {
-  /** The dependent runs only while the provider does. */
+  /** The dependent is stopped if the provider cannot run, but not if it only restarts. */
   public static DependsOn toRun(String dependent, String provider) {
     return toKeep(dependent, Role.STARTED, provider, Role.STARTED);
   }
