@@ -61,6 +61,7 @@ class DiagnosisRulesTest {
             "node-maintenance REMOVE_CAUSE",
             new ObservedMode("a", "maintenance", true, "", false, "Rest")),
         finds("fencing-pending RESTORE_QUORUM", cluster("noQuorum"), node(""), FENCING),
+        finds("fencing-pending CONFIRM_FENCING", cluster("noQuorum pair"), node(""), FENCING),
         finds("node-unhealthy SHOW_ATTRIBUTES", node("red")),
         finds("resource-unmanaged APPLY_CONFIGURATION", web("unmanaged")),
         finds("resource-pinned CLEAR_MOVES", move(false, false), move(true, true)),
@@ -172,7 +173,8 @@ class DiagnosisRulesTest {
         flags.contains("maintenance"),
         flags.contains("stopsAll"),
         flags.contains("migrating"),
-        flags.contains("conflict"));
+        flags.contains("conflict"),
+        flags.contains("pair"));
   }
 
   private static Object node(String flags) {

@@ -54,7 +54,8 @@ final class NodeObservations {
             assessment.management() == ManagementMode.MAINTENANCE,
             assessment.management() == ManagementMode.STOP_ALL,
             MigrationPhase.of(configuration) == MigrationPhase.STARTED,
-            !assessment.pacemakerConflicts().isEmpty()));
+            !assessment.pacemakerConflicts().isEmpty(),
+            observation.votes().expected() == 2));
     assessment.nodes().forEach(this::addNode);
     for (StartsAtBoot start :
         SingleNodeServices.startedAtBoot(configuration, observation.autostartedServices())) {

@@ -11,6 +11,7 @@ import dev.drover.model.contract.Stage;
  * @param stopsAll whether it keeps all resources stopped
  * @param migrating whether a migration from or to Pacemaker has started
  * @param pacemakerConflict whether Pacemaker runs on a node, or could run there
+ * @param pair whether it has exactly two voters
  */
 @InputFact(from = Stage.DIAGNOSE)
 public record ObservedCluster(
@@ -18,4 +19,15 @@ public record ObservedCluster(
     boolean maintenance,
     boolean stopsAll,
     boolean migrating,
-    boolean pacemakerConflict) {}
+    boolean pacemakerConflict,
+    boolean pair) {
+  /** Creates the fact for a cluster that is no pair. */
+  public ObservedCluster(
+      boolean quorate,
+      boolean maintenance,
+      boolean stopsAll,
+      boolean migrating,
+      boolean pacemakerConflict) {
+    this(quorate, maintenance, stopsAll, migrating, pacemakerConflict, false);
+  }
+}

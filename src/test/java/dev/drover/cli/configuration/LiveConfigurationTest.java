@@ -186,7 +186,7 @@ class LiveConfigurationTest {
         "resource create signer service:signer --disabled");
     cluster.waitUntil(
         "the status says so",
-        () -> run("status --check").contains("ssh a systemctl disable signer"));
+        () -> run("status --check").contains("ssh 10.0.0.1 systemctl disable signer"));
     assertOutput(1, "[starts-at-boot] at config show:", "cluster verify --strict");
     assertOutput(
         0,

@@ -35,7 +35,7 @@ class LeaderlessClusterTest {
       awaitProblem(
           cluster,
           "The cluster starts when all members have reached each other: n3 has not answered",
-          "ssh n3 systemctl start drover");
+          "ssh 10.0.0.3 systemctl start drover");
 
       cluster.boot("n3");
 
@@ -83,7 +83,7 @@ class LeaderlessClusterTest {
   void statusAsXmlShowsWhetherThereIsALeader() {
     try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(3, 0))) {
       cluster.boot("n1", "n2");
-      awaitProblem(cluster, "n3 has not answered", "ssh n3 systemctl start drover");
+      awaitProblem(cluster, "n3 has not answered", "ssh 10.0.0.3 systemctl start drover");
       assertThat(cluster.send("status", Map.of("as", "xml")).text())
           .contains("<current_dc present=\"false\"/>");
 

@@ -90,7 +90,8 @@ class UnhealthyServiceTest {
       cluster.awaitIdle();
       cluster.awaitStatus("Leader: n");
       assertThat(problems(cluster))
-          .contains("web is not healthy: its health checks failed on n1", "$ ssh n1 journalctl");
+          .contains(
+              "web is not healthy: its health checks failed on n1", "$ ssh 10.0.0.1 journalctl");
 
       refuseChecks(cluster, false, "n1");
       cluster.awaitStatus("Nothing is wrong.");
