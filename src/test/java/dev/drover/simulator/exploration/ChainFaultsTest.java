@@ -103,7 +103,7 @@ class ChainFaultsTest {
     assertThat(
             explore(start, each -> each.name().equals("a receives no more blocks")).table().rows())
         .extracting(row -> row.effects().get(0).kind())
-        .containsExactly(Effect.Kind.KEEPS_FAILING);
+        .containsExactly(Effect.Kind.MOVES);
   }
 
   @Test

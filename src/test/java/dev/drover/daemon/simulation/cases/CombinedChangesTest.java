@@ -45,7 +45,7 @@ class CombinedChangesTest {
 
   private ClusterStore open(Older older) {
     if (older == Older.MEMBER) {
-      // The new daemons have never heard the release of n3.
+      // The new daemons have never heard the release of n3, and assume a supported one.
       cluster.shutDown("n3");
       cluster.restart("n1");
       cluster.restart("n2");
@@ -81,7 +81,7 @@ class CombinedChangesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"NONE, 1, 1", "MEMBER, 1, 2", "LEADER, 2, 3"})
+  @CsvSource({"NONE, 1, 1", "MEMBER, 1, 1", "LEADER, 2, 3"})
   void changesTakeAsFewEntriesAsAllUnderstand(Older older, int forStandby, int forFile)
       throws Exception {
     ClusterStore store = open(older);
