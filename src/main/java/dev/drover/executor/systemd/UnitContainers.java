@@ -20,6 +20,9 @@ final class UnitContainers {
   /** The clients, with the variables from files once {@link #find} has read them. */
   private volatile List<ContainerClient> knownClients;
 
+  /** Whether a variable that {@link #find} has not read may have options for the clients. */
+  private volatile boolean areVariablesUnread;
+
   UnitContainers(
       UnitOperation operation, SystemdConnection connection, ServiceState service, UnitRun run) {
     this.operation = operation;
@@ -27,6 +30,7 @@ final class UnitContainers {
     commands = new TransientCommands(operation, connection, service);
     search = new ContainerSearch(commands, run.since());
     knownClients = clientsOf(service);
+    areVariablesUnread = usesVariables();
   }
 
   /** Returns the clients of a service, as far as its files of variables need not be read. */
@@ -48,7 +52,9 @@ final class UnitContainers {
 
   /** Checks whether a container may still run after {@link #find} has failed. */
   boolean needsAnswer(ClientEnd end) {
-    return end == ClientEnd.UNEXPLAINED || knownClients.stream().anyMatch(end::needsAnswerAbout);
+    return end == ClientEnd.UNEXPLAINED
+        || (end == ClientEnd.ASKED && areVariablesUnread)
+        || knownClients.stream().anyMatch(end::needsAnswerAbout);
   }
 
   /**
@@ -64,6 +70,7 @@ final class UnitContainers {
         .thenCompose(
             clients -> {
               knownClients = clients;
+              areVariablesUnread = false;
               List<ContainerClient> wanted = clients.stream().filter(isWanted).toList();
               boolean isComplete = !wanted.isEmpty() && wanted.equals(clients);
               return search.find(wanted, queryTimeout()).thenApply(l -> new Answer(l, isComplete));
@@ -81,10 +88,14 @@ final class UnitContainers {
 
   /** Lets systemd print the environment if the commands contain variables. */
   private CompletableFuture<List<ContainerClient>> resolveClients() {
-    if (service.commands("ExecStartPre", "ExecStart").noneMatch(c -> c.line().contains("$"))) {
+    if (!usesVariables()) {
       return CompletableFuture.completedFuture(clientsOf(service));
     }
     return commands.readVariables(queryTimeout()).thenApply(all -> findClients(service, all, true));
+  }
+
+  private boolean usesVariables() {
+    return service.commands("ExecStartPre", "ExecStart").anyMatch(c -> c.line().contains("$"));
   }
 
   /** Leaves time to act on a missing answer. */

@@ -56,6 +56,7 @@ class StopEvidenceTest {
   private volatile long createdAtSeconds = STARTED_AT_SECONDS + 1;
   private volatile boolean doesEngineAnswer = true;
   private volatile boolean answersOnlyOnce;
+  private volatile boolean areVariablesReadable = true;
   private final List<Object> usersOfQueries = new CopyOnWriteArrayList<>();
 
   @BeforeEach
@@ -261,6 +262,17 @@ class StopEvidenceTest {
     assertThat(run("monitor").exitCode()).isEqualTo(code == 0 ? 7 : 1);
   }
 
+  /** A variable may keep the signal from the container. Its query can time out on a busy node. */
+  @Test
+  void stopWithoutEngineNeedsTheVariablesOfItsClient() {
+    startClient("docker run $OPTIONS --name peer img", "");
+    doesEngineAnswer = false;
+    areVariablesReadable = false;
+    systemd.stateAfterJob = "inactive dead";
+    assertThat(runBriefly("stop").exitCode()).isEqualTo(1);
+    assertThat(run("monitor").exitCode()).isEqualTo(1);
+  }
+
   @ParameterizedTest
   @CsvSource({"ExecStop,0", "ExecStopPost,0", "ExecStopPost,1"})
   void stopCommandOfFailedUnitCountsOnlyIfItHasSucceeded(String setting, int code) {
@@ -369,6 +381,9 @@ class StopEvidenceTest {
     usersOfQueries.add(settings.getOrDefault("User", "root"));
     String output = "";
     if (command.contains("--null")) {
+      if (!areVariablesReadable) {
+        return false;
+      }
       output = "OPTIONS=--sig-proxy=false\0";
     } else if (!doesEngineAnswer) {
       return false;
