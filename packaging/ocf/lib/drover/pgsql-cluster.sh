@@ -1,6 +1,6 @@
 # What the agent pgsql-rejoin asks the cluster, and stores in it.
 #
-# Only the promoted instance scores other nodes: a standby that streams gets STANDBY_SCORE, and any other node OUTDATED_SCORE. The
+# Only the promoted instance scores other nodes: a current standby gets STANDBY_SCORE, and any other node OUTDATED_SCORE. The
 # other instances can only lower their own score. In a new cluster, the data of a primary gets FIRST_SCORE. A negative score holds even
 # against a constraint, unless the standby has all WAL of the last primary. A promotion is complete only when its scores are stored.
 # Any other one is "stray": that server fails its monitor, takes no part in comparisons of WAL, and is repaired.
@@ -37,6 +37,23 @@ is_last_primary_elsewhere() {
 take_first_score() { [[ $(score_of "$this_node") != none ]] || is_last_primary_elsewhere || set_score "$FIRST_SCORE"; }
 
 promoted_nodes() { "$tools/crm_resource" -W -r "$resource" 2>/dev/null | awk '$NF ~ /^(Promoted|Master)$/ { print $(NF - 1) }'; }
+
+# Prints the nodes on which an instance runs, in one line.
+running_nodes() {
+  "$tools/crm_resource" -W -r "$resource" 2>/dev/null | sed -n 's/.* is running on: \([^ ]*\).*/\1/p' | paste -sd ' '
+}
+
+# report_progress TEXT: `status` shows it after the name of the instance.
+report_progress() {
+  [[ -e $run/progress && $(<"$run/progress") = "$1" ]] && return
+  log "$resource $1"
+  DROVER_TOOL_TIMEOUT=2 "$tools/attrd_updater" --private -n "progress-$resource" -U "${1//[[:cntrl:]]/ }" && echo "$1" >"$run/progress"
+}
+
+end_progress() {
+  [[ -e $run/progress ]] || return 0
+  DROVER_TOOL_TIMEOUT=2 "$tools/attrd_updater" --private -n "progress-$resource" -D && rm -f "$run/progress"
+}
 
 # Prints the other node on which the cluster has promoted an instance, or fails.
 promoted_elsewhere() {
@@ -80,6 +97,7 @@ note_streaming() {
   now >"$run/streamed-at"
   renew_trust
   rm -f "$run"/{outdated,stuck}
+  ! is_ready || end_progress
 }
 
 # A demotion ends the commits at once, but its shutdown or crash recovery can take long.

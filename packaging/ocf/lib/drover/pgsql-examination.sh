@@ -4,10 +4,17 @@
 
 # The seconds for which scores may be missing without a report, as during an election.
 UNSCORED_GRACE=5
+# The seconds for which a sender may be unverified without a report, as after each reconnection.
+STRANGER_GRACE=15
 MAX_LISTED_REPAIRS=3
+# A busy primary always has a few files to archive.
+MAX_UNREPORTED_BACKLOG=4
 
 # Reports a problem that does not affect a failover. `notices` is the agent's standard output.
 notice() { echo "drover-notice:$1" >&"$notices"; }
+# These two are for a primary: nothing may be switched away from it, or it serves no writes.
+report_obstacle() { echo "drover-switchover-obstacle:$1" >&"$notices"; }
+report_outage() { echo "drover-outage:$1" >&"$notices"; }
 
 # Each of the following `find_…` functions prints its problem, or nothing.
 find_full_disk() {
@@ -58,13 +65,25 @@ find_missing_scores() {
     echo "the promotion scores are not up to date, so an outdated standby could be promoted: $(<"$run/unscored")"
 }
 
+find_strange_sender() {
+  [[ -e $run/strangers && ! -e $datadir/standby.signal ]] || return
+  if [[ $(<"$run/strangers") = several* ]] || is_older "$run/strangers" "$STRANGER_GRACE"; then cat "$run/strangers"; fi
+}
+
+find_weakness_as_primary() {
+  local nodes problem
+  has_wal_receiver && nodes=$(DROVER_TOOL_TIMEOUT=1 other_nodes) || return
+  # shellcheck disable=SC2086 # one word for each node
+  problem=$(as_owner timeout 4 "$library/pgsql-swap" lead $nodes) && [[ -n $problem ]] && echo "after a promotion, $problem"
+}
+
 find_obstacle_to_repair() {
   local reason role=primary
   [[ ! -e $datadir/standby.signal ]] || role=standby
   reason=$(as_owner timeout 4 "$library/pgsql-repair" check "$role")
   case $? in
     "$DONE") [[ -z $reason ]] || notice "$reason" ;;
-    "$IMPOSSIBLE" | "$STUCK") echo "a rejoin would fail: $reason" ;;
+    "$IMPOSSIBLE" | "$STUCK" | "$HINDERED") echo "a rejoin would fail: $reason" ;;
   esac
 }
 
@@ -89,7 +108,7 @@ first_problem() {
 
 # fail_with_cause CODE REASON
 fail_with_cause() {
-  fail "$1" "$2; $(first_problem find_full_disk find_other_server find_invalid_setting || echo "read PostgreSQL's log")"
+  fail "$1" "$2; $(first_problem find_{full_disk,other_server,invalid_setting,fatal_message,unusable_file} || echo "read PostgreSQL's log")"
 }
 
 report_discarded_commits() {
@@ -104,18 +123,78 @@ report_discarded_commits() {
   ((listed <= MAX_LISTED_REPAIRS)) || notice "further directories in $repairs with commits that were set aside: $((listed - MAX_LISTED_REPAIRS))"
 }
 
+report_backlog() {
+  local files
+  if has_unarchived_files; then
+    files=("$unarchived"/[0-9A-F]*)
+    if [[ -e $run/archive-failed ]]; then
+      notice "archive_command fails for the ${#files[@]} WAL files in $unarchived, which this node wrote as the primary; read its log, or archive and remove them"
+    else
+      notice "${#files[@]} WAL files that this node wrote as the primary are still being archived from $unarchived"
+    fi
+  fi
+  has_backlog && ((${#backlog[@]} > MAX_UNREPORTED_BACKLOG)) || return 0
+  if can_archive; then
+    notice "${#backlog[@]} WAL files are not archived yet; check archive_command, because a loss of this machine would leave a gap in the archive"
+  else
+    report_obstacle "${#backlog[@]} WAL files are not archived yet, and the shutdown would wait for them; check archive_library"
+  fi
+}
+
+# Sets `answer` to why `stop_waiting` would have no effect, or fails.
+find_obstacle_to_leaving() {
+  answer=$(query "SELECT 'ALTER SYSTEM or start_opts sets synchronous_standby_names; move it to a configuration file' FROM pg_settings
+    WHERE name = 'synchronous_standby_names' AND (source = 'command line' OR sourcefile LIKE '%/postgresql.auto.conf')" 2>/dev/null)
+  as_owner test -w "$pgdata/postgresql.conf" || grep -qF "$alone_file" "$pgdata/postgresql.conf" ||
+    answer="$system_user cannot add a line to $pgdata/postgresql.conf; change its owner"
+  [[ -n $answer ]]
+}
+
+# Says why continue_alone_after has no effect.
+report_idle_parameter() {
+  local -x DROVER_TOOL_TIMEOUT=1
+  local answer other_nodes lost_nodes
+  if [[ -z $synchronous_names ]] && ! is_alone; then
+    answer='replication is asynchronous; set synchronous_standby_names on every node'
+  elif ! find_obstacle_to_leaving; then
+    read_record
+    (($? != UNSUPPORTED)) || answer='a member runs an earlier release of Drover; upgrade it'
+    [[ $version != "$NO_RECORD" ]] || answer='no standby has been synchronous since it was set, with this release of Drover on every node'
+    read_membership && ! may_continue_alone && answer='a standby has the agent of an earlier release; upgrade Drover there'
+  fi
+  [[ -z $answer ]] || notice "continue_alone_after has no effect, because $answer"
+}
+
+examine_primary() {
+  local survey id problem remedy='bring a standby back, or let the primary continue alone with the parameter continue_alone_after'
+  survey=$(query "${SURVEY[@]}" 2>/dev/null) && [[ -n $survey ]] || return 0
+  read_survey "$survey"
+  [[ -z $continue_alone_after ]] || report_idle_parameter
+  [[ -z $continue_alone_after ]] || remedy='bring a standby back'
+  ((${#awaited_senders[@]} >= $(required_standbys "$synchronous_names"))) || report_outage "commits wait for a synchronous standby; $remedy"
+  for id in "${standby_senders[@]}"; do
+    [[ ${sender_address[$id]} != local && -e $run/sender-${sender_name[$id]} ]] || continue
+    problem=$(as_owner timeout 4 "$library/pgsql-swap" follow "${sender_name[$id]}" "${sender_address[$id]}") && [[ -n $problem ]] &&
+      report_obstacle "the primary could not follow ${sender_name[$id]} as a standby: $problem" &
+  done
+  wait
+}
+
 validate() {
   local problem notices query_timeout=2
   exec {notices}>&1
+  this_node=${this_node:-$("$tools/crm_node" -n)}
   report_discarded_commits
+  report_backlog
   check_parameters
   # The attribute of the rejoin already prevents a promotion.
   ! is_marked && ! is_rejoining || return "$SUCCESS"
   has_data || fail "$ERROR" "$missing"
   read_control || read_control || fail "$ERROR" "$DAMAGED_CONTROL_FILE"
-  if problem=$(first_problem find_{full_disk,other_server,invalid_setting,refused_login,missing_scores,invalid_file}); then
+  [[ -e $datadir/standby.signal ]] || examine_primary
+  if problem=$(first_problem find_{full_disk,other_server,invalid_setting,refused_login,missing_scores,strange_sender,invalid_file,unusable_file}); then
     fail "$ERROR" "$problem"
-  elif problem=$(first_problem find_{obstacle_to_repair,lack_of_room}); then
+  elif problem=$(first_problem find_{obstacle_to_repair,weakness_as_primary,lack_of_room}); then
     fail "$ERROR" "a promotion may still work, but $problem"
   fi
   return "$SUCCESS"

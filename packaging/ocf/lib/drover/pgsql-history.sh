@@ -10,11 +10,30 @@ is_source_up() { "$bindir/pg_isready" -q -d "$connection"; }
 # try_source COMMAND [SETTINGS]: sets `answer` to the result, or to the error.
 try_source() { answer=$("$bindir/psql" -XAtqw -F ' ' -d "$connection ${2-}" -c "$1" 2>&1); }
 
-# The same, but it returns only with a result.
+# Prints the connection with which this node streams. It may have a password.
+stream_connection() {
+  read_settings primary_conninfo
+  if is_listed "application_name=$this_node" "${configured[primary_conninfo]-}"; then echo "${configured[primary_conninfo]}"; else echo "$source"; fi
+}
+
+PASSWORD_SETTING="(^|[[:space:]])password *= *('(([^'\\]|\\\\.)*)'|[^[:space:]']*)"
+without_password() { if [[ $1 =~ $PASSWORD_SETTING ]]; then echo "${1/"${BASH_REMATCH[0]}"/ }"; else echo "$1"; fi; }
+
+# try_stream_login [SETTINGS]: logs in as the stream would, and sets `answer`. A password must not be in the list of processes.
+try_stream_login() {
+  local stream password=''
+  stream=$(stream_connection)
+  # shellcheck disable=SC2001 # an expansion cannot refer to what it has matched
+  [[ ! $stream =~ $PASSWORD_SETTING ]] || password=$(sed 's/\\\(.\)/\1/g' <<<"${BASH_REMATCH[3]:-${BASH_REMATCH[2]//\'/}}")
+  answer=$(PGPASSWORD=$password "$bindir/psql" -XAtqw -c IDENTIFY_SYSTEM \
+    -d "connect_timeout=5 $(without_password "$stream") application_name=pgsql-rejoin replication=true ${1-}" 2>&1)
+}
+
+# Like try_source, but it returns only with a result.
 ask_source() {
   try_source "$@" && return
   is_source_up || finish "$TRY_LATER" "the primary does not answer at rejoin_source"
-  finish "$STUCK" "the primary rejects the rejoin (${answer%%$'\n'*}); correct rejoin_source, or the primary's pg_hba.conf or privileges"
+  finish "$HINDERED" "the primary rejects the rejoin (${answer%%$'\n'*}); correct the password file or rejoin_source, or the primary's pg_hba.conf or privileges"
 }
 
 # Commits that wait for this node can use up the primary's ordinary connections, until this node streams. A fresh copy needs none.
@@ -37,7 +56,8 @@ identify_source() {
 
 # verify_source NODE IDENTIFIER: returns only if the source is the primary on that node, and has that system identifier.
 verify_source() {
-  ask_unless_full 'SELECT pg_is_in_recovery()' || ask_source 'SHOW in_hot_standby' replication=true
+  ask_unless_full 'SELECT pg_is_in_recovery()' ||
+    ask_source 'SHOW transaction_read_only' "replication=true options='-c default_transaction_read_only=off'"
   [[ $answer = @(f|off) ]] && ask_source 'SHOW primary_conninfo' replication=true && is_listed "application_name=$1" "$answer" ||
     finish "$STUCK" "the server at rejoin_source is not the primary on $1; set rejoin_source to the address that follows the primary"
   identify_source
@@ -102,7 +122,7 @@ has_received_more() {
   ! is_stopped_primary && ! is_former_primary || return
   if ! find_common_end "$fork"; then
     ask_source SELECT
-    finish "$STUCK" "the user of rejoin_source cannot read the primary's WAL; \`pgsql-setup primary\` grants the privileges"
+    finish "$HINDERED" "the user of rejoin_source cannot read the primary's WAL; \`pgsql-setup primary\` grants the privileges"
   fi
   has_record_from "$end" || return
   ((end == fork)) || common_end=$end fork=''
@@ -159,9 +179,20 @@ idle_position() {
     WHERE backend_type = 'startup' AND wait_event IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream')" 2>/dev/null
 }
 
+# Returns unless the server of primary_conninfo answers, and rejects this standby.
+require_stream_login() {
+  try_stream_login || ! "$bindir/pg_isready" -q -d "$(without_password "$(stream_connection)")" ||
+    finish "$HINDERED" "the primary rejects the stream (${answer%%$'\n'*}); correct the password file or primary_conninfo, or the primary's pg_hba.conf"
+}
+
 # A standby that is not consistent yet answers no query. Only the title of a process shows its progress.
 examine_starting_standby() {
-  local id file
+  local id file receiver
+  # The title names the stream only when WAL has arrived. A receiver that cannot connect exits.
+  if receiver=$(processes_titled 'walreceiver *(streaming|$)') && sleep 1 && [[ -e /proc/$receiver/cwd ]]; then
+    finish "$HINDERED" "the server receives WAL, but accepts no connections until it is consistent, and older transactions of the primary have ended"
+  fi
+  require_stream_login
   for id in $(server_processes); do
     file=$(tr '\0' ' ' <"/proc/$id/cmdline" | grep -E ' startup ' | grep -oE '[0-9A-F]{24}') &&
       finish "$STUCK" "the replay does not get past the WAL file $file; read PostgreSQL's log, or $BY_HAND"
@@ -194,5 +225,6 @@ examine() {
   ! has_diverged || finish "$DIVERGED" "the standby has WAL that the primary lacks"
   [[ -n $replayed && $replayed = "$(idle_position)" ]] || finish "$TRY_LATER" "the standby is replaying WAL"
   ! source_lacks_position || finish "$LACKS_WAL" "the primary has removed WAL that the standby needs"
+  require_stream_login
   finish "$STUCK" "the standby does not stream from $replayed on; read PostgreSQL's log, and check primary_conninfo"
 }

@@ -3,7 +3,7 @@
   <version>1.0</version>
   <longdesc lang="en">
     Runs a PostgreSQL primary and its standbys as a promotable clone with notifications. A former primary rejoins by itself, which
-    overwrites its data.
+    overwrites its data. It needs PostgreSQL 13 or later.
   </longdesc>
   <shortdesc lang="en">PostgreSQL with failover and rejoin</shortdesc>
   <parameters>
@@ -104,6 +104,23 @@
       </longdesc>
       <shortdesc lang="en">Limit for a standby without contact</shortdesc>
       <content type="integer" default="60"/>
+    </parameter>
+    <parameter name="continue_alone_after" unique="0" required="0">
+      <longdesc lang="en">
+        With synchronous replication: the seconds without a standby after which the primary stops waiting for one. The cluster first
+        records that no standby may be promoted, so no acknowledged commit is lost, but there is only one copy until a standby has
+        caught up. Without this parameter, commits wait.
+      </longdesc>
+      <shortdesc lang="en">Limit for commits that wait for a standby</shortdesc>
+      <content type="integer"/>
+    </parameter>
+    <parameter name="max_recovery_time" unique="0" required="0">
+      <longdesc lang="en">
+        The seconds after which a primary that recovers from a crash gives way to a synchronous standby. If no standby is known to
+        have every commit, the recovery has no limit while it advances.
+      </longdesc>
+      <shortdesc lang="en">Limit for a crash recovery</shortdesc>
+      <content type="integer" default="30"/>
     </parameter>
     <parameter name="recovery_template" unique="1" required="0">
       <longdesc lang="en">

@@ -1,43 +1,56 @@
-# The monitor of a running server, for the agent pgsql-rejoin. It reads no configuration file.
+# The monitor of a running server, for the agent pgsql-rejoin. No invalid configuration file disturbs it.
 # shellcheck shell=bash disable=SC2034,SC2154 # the agent's files share their variables
 
-# The WAL senders of standbys. A backup or pg_receivewal replays nothing, and a logical consumer is connected to a database.
-STANDBY_SENDERS="pg_stat_replication AS sender WHERE replay_lsn IS NOT NULL
-  AND pid IN (SELECT pid FROM pg_stat_activity WHERE datid IS NULL)"
-# PostgreSQL shortens an application_name to this length.
-MAX_NAME_LENGTH=63
-
-# Prints `paused`, `streaming` or `waiting` for a standby. For a primary it prints `primary`, and a line for each current standby.
+# Prints `paused`, `streaming` or `waiting` for a standby, and the claim of its stream. For a primary it prints `primary`, and a survey.
 ask_server() {
-  local limit=$maxlag
-  [[ $limit =~ ^[0-9]+$ ]] || limit=0
   query "SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'primary' WHEN pg_is_wal_replay_paused() THEN 'paused'
-      WHEN $IS_STREAMING THEN 'streaming' ELSE 'waiting' END" \
-    "SELECT 'standby', application_name FROM $STANDBY_SENDERS AND state = 'streaming'
-      AND CASE WHEN NOT pg_is_in_recovery() THEN $limit = 0 OR pg_current_wal_lsn() - write_lsn <= $limit END"
+      WHEN $IS_STREAMING THEN 'streaming' ELSE 'waiting' END, $OWN_CLAIM" "${SURVEY[@]}"
 }
 
 # Without a leader, a change would be delivered later, when it may be wrong. So only a different score is sent.
-update_score() { [[ $(score_of "$2") = "$1" ]] || set_score "$1" "$2"; }
+update_score() {
+  [[ $(score_of "$2") != "$1" ]] || return 0
+  # A mark also binds if this release cannot read the whole record.
+  if [[ $1 = "$STANDBY_SCORE" && -z $version ]] && is_recorded_as_ineligible "$2"; then return 0; fi
+  set_score "$1" "$2"
+}
 
-# store_scores ANSWER: scores all nodes by the answer of the primary.
 store_scores() {
-  local -x DROVER_TOOL_TIMEOUT=3
-  local nodes node membership score updates=()
-  nodes=$("$tools/crm_node" -l) || return
-  while read -r _ node membership; do
+  local node score updates=()
+  update_score "$PRIMARY_SCORE" "$this_node" &
+  updates+=($!)
+  for node in "${other_nodes[@]}"; do
     score=$OUTDATED_SCORE
-    if [[ $node = "$this_node" ]]; then
-      score=$PRIMARY_SCORE
-    elif [[ $1$'\n' = *$'\n'"standby ${node:0:MAX_NAME_LENGTH}"$'\n'* ]]; then
-      # While the other daemon of a pair restarts, its server keeps streaming.
-      if [[ $membership != lost ]] || ! has_leader; then score=$STANDBY_SCORE; fi
-    fi
+    if [[ $waiting != suspended ]] && is_listed "$node" "${current_nodes[*]}" && ! is_listed "$node" "$marks"; then score=$STANDBY_SCORE; fi
     update_score "$score" "$node" &
     updates+=($!)
-  done <<<"$nodes"
+  done
   await_all "${updates[@]}"
 }
+
+# attend_standbys ANSWER: records and scores all nodes by the answer of the primary.
+attend_standbys() {
+  local -x DROVER_TOOL_TIMEOUT=3
+  local lock
+  # A monitor can outlive its daemon, and must not turn the waiting off after a later one has made a standby eligible.
+  exec {lock}<"$run"
+  flock -n "$lock" || return
+  # The promotion is complete, and clients may have written.
+  [[ ! -e $run/former-marks ]] || rm -f "$run/former-marks"
+  read_survey "$1"
+  read_membership || return
+  judge_waiting
+  judge_standbys
+  note_synchronous_standbys
+  keep_record
+  flock -u "$lock"
+  start_guard
+  limit_copy_slots
+  store_scores
+}
+
+# Commits that wait for a standby can use up the connections of the agent too. No standby streams.
+attend_without_answer() { attend_standbys "server $(now)000000 f $(configured_value synchronous_standby_names 2>/dev/null)"; }
 
 # report_unscored REASON: the examination passes it on to `status`.
 report_unscored() {
@@ -71,9 +84,12 @@ monitor_primary() {
   [[ ! -e $standby_note ]] || rm -f "$standby_note"
   if [[ -z $1 ]]; then
     # The senders are also gone at the moment of a crash, so one monitor proves nothing.
-    if [[ -e $run/unscored && -z $(wal_senders streaming) ]] && is_ready && is_in_production; then store_scores primary; fi
+    if [[ -e $run/unscored ]]; then
+      : >"$run/synchronous"
+      if [[ -z $(wal_senders streaming) ]] && is_ready && is_in_production; then attend_without_answer; fi
+    fi
     report_unscored "the primary does not answer the agent; read PostgreSQL's log"
-  elif store_scores "$1"; then
+  elif attend_standbys "$1"; then
     [[ ! -e $run/unscored ]] || rm -f "$run/unscored"
   else
     report_unscored "the cluster has not stored them; check that it has a leader, and that $this_node is a member"
@@ -82,11 +98,14 @@ monitor_primary() {
 
 # monitor_standby ANSWER
 monitor_standby() {
+  local activity claim
+  read -r activity claim <<<"$1"
   note_standby
-  if [[ $1 = streaming ]] || { [[ $1 = paused ]] && is_streaming; } || { [[ -z $1 ]] && has_wal_receiver; }; then
+  if [[ -n $claim ]] || { [[ -z $activity ]] && has_wal_receiver; }; then
     note_streaming
+    publish_stream "$claim"
   fi
-  is_probe || [[ $1 != @(waiting|paused) ]] || start_worker
+  is_probe || [[ $activity != @(waiting|paused) ]] || start_worker
 }
 
 # A server that rejects the agent is alive. One that lets every connection wait, or never completes its shutdown, serves nobody.

@@ -121,11 +121,22 @@ or accept the loss of its commits with \`drover attribute set $this_node master-
 
 is_in_production() { find_postmaster && read_control && [[ $state = 'in production' ]]; }
 
+# A promotion first replays all WAL, and the replay lets a conflicting query run for max_standby_streaming_delay.
+end_blocking_queries() {
+  local count
+  count=$(query_timeout=2 query "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
+    WHERE backend_type = 'client backend' AND state <> 'idle' AND pid <> pg_backend_pid() AND EXISTS (SELECT FROM pg_stat_activity
+      WHERE backend_type = 'startup' AND (wait_event_type = 'Lock' OR wait_event_type LIKE 'Buffer%' OR wait_event LIKE 'RecoveryConflict%'))" 2>/dev/null)
+  ((${count:-0} == 0)) || log "ended $count sessions, because a query held up the replay before a promotion"
+}
+
 # Polls more often than pg_ctl does, because the clients are waiting.
 leave_recovery() {
+  local polls=0
   as_owner "$bindir/pg_ctl" promote -s -W -D "$pgdata" || return
   until [[ ! -e $datadir/standby.signal ]] && is_in_production; do
     find_postmaster || return
+    ((++polls % 30 != 0)) || end_blocking_queries
     sleep 0.01
   done
 }
@@ -176,10 +187,14 @@ promote() {
   ask score score_of "$this_node"
   ask nodes other_nodes
   ask fencing has_fencing_failed_since_stream
+  ask mark is_recorded_as_ineligible "$this_node"
   [[ ! -e $run/rivals ]] || while read -r node _; do ask "position of $node" published_by "$node"; done <"$run/rivals"
-  { receive score score && receive nodes nodes; } || fail "$ERROR" "not promoted: the cluster does not answer"
+  { read_record || (($? == UNSUPPORTED)); } && receive score score && receive nodes nodes ||
+    fail "$ERROR" "not promoted: the cluster does not answer"
   nodes=${nodes//$'\n'/ }
   if [[ $score != "$PRIMARY_SCORE" ]] || ! is_in_production; then
+    ! receive mark _ || fail "$ERROR" "not promoted: the last primary may have acknowledged commits without this instance; bring that \
+primary back, or accept their loss with \`drover attribute unset $this_node $MARK_ATTRIBUTE\`"
     [[ -e $run/rivals ]] || fail "$ERROR" "not promoted: there was no notification; give the clone the option \`notify: true\`"
     while read -r node presence; do compare_with "$node" "$presence"; done <"$run/rivals"
     # The last primary may have stopped in an earlier transition.
@@ -192,9 +207,12 @@ promote() {
   fi
   "$tools/attrd_updater" --private -n "$POSITION_ATTRIBUTE" -D &
   withdrawal=$!
+  record_promotion "$nodes" || fail "$ERROR" "not promoted: the cluster has not recorded that the other nodes are not eligible"
+  restore_waiting
   make_writable || fail_with_cause "$ERROR" "the promotion has failed"
   [[ $score = "$PRIMARY_SCORE" ]] || take_highest_score "$nodes" || fail "$ERROR" "the promotion scores could not be stored"
   wait "$withdrawal"
-  rm -f "$run"/{failure,outdated,position} "$standby_note" "$primary_note"
+  rm -f "$run"/{failure,outdated,position,former-marks,synchronous} "$standby_note" "$primary_note"
+  end_progress
   return "$SUCCESS"
 }

@@ -10,6 +10,8 @@ system_user=${OCF_RESKEY_system_user:-postgres}
 start_opts=${OCF_RESKEY_start_opts-}
 maxlag=${OCF_RESKEY_maxlag:-0}
 max_silence=${OCF_RESKEY_max_silence:-60}
+max_recovery_time=${OCF_RESKEY_max_recovery_time:-30}
+continue_alone_after=${OCF_RESKEY_continue_alone_after-}
 source=${OCF_RESKEY_rejoin_source-}
 max_divergence=${OCF_RESKEY_rejoin_max_divergence:-33554432}
 stall_timeout=${OCF_RESKEY_rejoin_stall_timeout:-120}
@@ -32,8 +34,13 @@ DIVERGED=10
 LACKS_WAL=11
 STUCK=69       # impossible, if the reason stays the same
 TRY_LATER=75
+HINDERED=77    # the data is not at fault, so the agent keeps trying, and reports the reason
 # The exit code of psql if it cannot log in.
 NO_CONNECTION=2
+
+OLDEST_VERSION=13
+# Begins the names of the slots of pgsql-retain.
+COPY_SLOT_PREFIX=drover_copy_
 
 log() { printf '%s\n' "$*" >&2; }
 is_listed() { [[ -n $1 && " $2 " = *" $1 "* ]]; }
@@ -63,16 +70,24 @@ has_data() {
   done
 }
 
-# Reads the control file into the array `control`. Fails if it is missing or damaged.
+# Prints the reason if the data is of a version that the agent cannot run.
+find_unsupported_version() {
+  local major
+  { read -r major <"$datadir/PG_VERSION"; } 2>/dev/null && [[ $major =~ ^[0-9]+ ]] && ((BASH_REMATCH[0] < OLDEST_VERSION)) &&
+    echo "$datadir has the data of PostgreSQL $major, and the agent needs $OLDEST_VERSION or later; upgrade the database"
+}
+
+# Reads the control file into the array `control`. Fails if it is missing or damaged. Since version 17, a warning about its checksum
+# begins with the program's name.
 declare -A control
 read_control() {
   local name value
   control=()
   while IFS=: read -r name value; do
     [[ -z $name ]] || control[$name]=${value#"${value%%[! ]*}"}
-  done < <(LC_ALL=C "$bindir/pg_controldata" "$datadir" 2>/dev/null)
+  done < <(LC_ALL=C "$bindir/pg_controldata" "$datadir" 2>&1)
   state=${control[Database cluster state]-} segment_bytes=${control[Bytes per WAL segment]-} page_bytes=${control[WAL block size]-}
-  [[ -n $state && -z ${control[WARNING]-} ]]
+  [[ -n $state && -z ${control[WARNING]-}${control[pg_controldata]-} ]]
 }
 
 # A copy of a running primary has the state of a crashed one, but needs the WAL that its label names.
@@ -112,7 +127,8 @@ server_processes() {
 processes_titled() { find_postmaster && pgrep -P "$postmaster" -f "^postgres: (.*: )?$1"; }
 # wal_senders [ACTIVITY]
 wal_senders() { processes_titled "walsender .*${1-}"; }
-has_wal_receiver() { [[ -n $(processes_titled 'walreceiver +streaming') ]]; }
+wal_receiver() { processes_titled 'walreceiver +streaming'; }
+has_wal_receiver() { [[ -n $(wal_receiver) ]]; }
 
 # has_status starting|ready|stopping
 has_status() {

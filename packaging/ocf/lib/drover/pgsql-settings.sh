@@ -55,6 +55,22 @@ replication_options() {
   [[ ${configured[max_wal_senders]-} != 0 ]] || printf -- '-c max_wal_senders=10 '
 }
 
+# required_standbys NAMES: prints for how many standbys a commit waits with that value of synchronous_standby_names.
+required_standbys() {
+  if [[ ${1,,} =~ ^[[:space:]]*(any|first)?[[:space:]]*([0-9]+)[[:space:]]*\( ]]; then
+    echo $((10#${BASH_REMATCH[2]}))
+  else
+    echo $((${#1} > 0))
+  fi
+}
+
+# is_synchronous_name NODE NAMES
+is_synchronous_name() {
+  local node=${1,,} names=${2,,}
+  names=${names//[[:space:](),\"]/ }
+  is_listed "$node" "$names" || is_listed "${node:0:63}" "$names" || is_listed '*' "$names"
+}
+
 # Succeeds if the primary has raised a limit beyond that of the running standby, which then cannot replay.
 lacks_limits() {
   local name condition=false
@@ -86,15 +102,18 @@ remove_stale_socket_locks() {
 launch() {
   remove_leftovers
   remove_stale_socket_locks
-  PGSQL_REJOIN_WORKER='' as_owner "$bindir/pg_ctl" start -s -D "$pgdata" -t $((stall_timeout < 10 ? stall_timeout : 10)) \
-    -o "$start_opts $(fixed_options) $(replication_options) $1" >&2 || find_postmaster
+  open_server_log
+  PGSQL_REJOIN_WORKER='' as_owner "$bindir/pg_ctl" start -s -D "$pgdata" -l "$server_log" -t $((stall_timeout < 10 ? stall_timeout : 10)) \
+    -o "$start_opts $(fixed_options) $(replication_options) $1" >&2 9>&- || find_postmaster
 }
 
 # start_standby [OPTIONS]: a server exits if its control file or the WAL has higher limits. It is then started with those.
 start_standby() {
   local limits
   read_settings "${START_SETTINGS[@]}"
-  read_control && as_owner touch "$datadir/standby.signal" || return
+  read_control || return
+  if [[ ${action-} != promote ]] && is_stopped_primary && list_backlog; then as_owner "$library/pgsql-repair" keep-wal >&2 || return; fi
+  as_owner touch "$datadir/standby.signal" || return
   note_standby
   # A slow start may exit only after `launch` has returned. A recovered primary has just recorded its own limits, and clients wait.
   { [[ ${action-} = promote ]] && is_stopped_primary; } || read_settings "${!LIMITS[@]}"

@@ -2,12 +2,14 @@
 # the worker whenever the instance does not stream. Each run makes one attempt.
 # shellcheck shell=bash
 
-# The files of a running instance. A stop or a reboot ends all that they describe.
-run=${HA_RSCTMP:-/run/resource-agents}/pgsql-rejoin-$resource
 # One rewind, one copy, and one more start.
 MAX_ATTEMPTS=3
 # The seconds for which a demoted primary waits for its successor before it starts as a standby.
 SUCCESSOR_TIMEOUT=10
+# The seconds after which a primary resumes the crash recovery that it has ended for a standby that was not promoted.
+TAKEOVER_TIMEOUT=60
+# The seconds for which the same reason must keep a standby from streaming before it is reported.
+REPORT_DELAY=3
 
 # hold starting|rejoining: lets the instance count as running although its server does not answer, and prevents its promotion.
 hold() {
@@ -21,15 +23,16 @@ is_rejoining() { is_held && [[ $(<"$run/phase") = rejoining ]]; }
 park() { echo parked >"$run/phase"; }
 is_parked() { is_held && [[ $(<"$run/phase") = parked ]]; }
 
-# A start as a standby would empty the unlogged tables, and could not lower a limit.
+# A start as a standby would empty the unlogged tables, end the archiving, and could not lower a limit.
 must_avoid_recovery() {
+  ! has_backlog || return 0
   [[ -z $(find "$datadir/base/" "$datadir"/pg_tblspc/*/ -name '*_init' -print -quit 2>/dev/null) ]] || return 0
   read_settings "${!LIMITS[@]}"
   [[ -n $(limit_options) ]]
 }
 
 remove_hold_attribute() { ! is_held || is_parked || "$tools/attrd_updater" -n "$resource-rejoin" -D; }
-forget_hold() { rm -f "$run"/{phase,attempts,repaired,stuck,reported}; }
+forget_hold() { rm -f "$run"/{phase,attempts,repaired,stuck,reported,interrupted}; }
 
 # Only the monitor of a primary that sees this standby raises the score again, even after a reboot.
 hold_for_repair() {
@@ -37,54 +40,25 @@ hold_for_repair() {
   outdate_itself
 }
 
-# Sets `worker` to the worker's process group, or fails. Its id may have been reused, so a member must have the worker's variable.
-find_worker() {
-  local id
-  { read -r worker <"$run/worker"; } 2>/dev/null || return
-  for id in $(pgrep -g "$worker"); do
-    grep -qsxzF "PGSQL_REJOIN_WORKER=$run" "/proc/$id/environ" && return
-  done
-  return 1
-}
-
-# Returns when a stop can find the worker.
-start_worker() {
-  find_worker && return
-  PGSQL_REJOIN_WORKER=$run setsid "$self" work </dev/null >>"$run/log" 2>&1 &
-  echo $! >"$run/worker"
-  while kill -0 $! 2>/dev/null && ! find_worker; do sleep 0.01; done
-}
-
-# The server has a session of its own, and keeps running.
-end_worker() {
-  if find_worker; then
-    kill -KILL -- "-$worker" 2>/dev/null
-    while pgrep -g "$worker" -r D,R,S,T >/dev/null; do sleep 0.05; done
-  fi
-  rm -f "$run/worker"
-}
-
-# Passes the worker's messages on to the node's log.
-relay_log() {
-  [[ -s $run/log ]] || return 0
-  tail -n 50 "$run/log" >&2
-  : >"$run/log"
-}
+find_worker() { find_job worker; }
+start_worker() { start_job worker work; }
+end_worker() { end_job worker; }
 
 give_up() {
   echo "$1" >"$run/failure"
   exit
 }
 
-# accept CODE REASON: returns only if the code is that of a success.
+# accept CODE REASON: returns only if the code is that of a success. Only a repair is given up: an intact standby keeps trying.
 accept() {
-  (($1 == STUCK)) || rm -f "$run/stuck"
+  (($1 == STUCK || $1 == HINDERED)) || rm -f "$run/stuck"
   case $1 in
     "$DONE") return ;;
-    "$TRY_LATER") ;;
-    "$STUCK")
+    "$TRY_LATER") end_progress ;;
+    "$STUCK" | "$HINDERED")
       [[ -e $run/stuck && $(<"$run/stuck") = "$2" ]] || echo "$2" >"$run/stuck"
-      ! is_older "$run/stuck" "$stall_timeout" || give_up "$2"
+      if (($1 == STUCK)) && is_rejoining && is_older "$run/stuck" "$stall_timeout"; then give_up "$2"; fi
+      ! is_older "$run/stuck" "$REPORT_DELAY" || report_progress "does not follow the primary yet: $2"
       ;;
     *) give_up "${2:-pgsql-repair has exited with $1; read the log of the node}" ;;
   esac
@@ -93,7 +67,16 @@ accept() {
   exit
 }
 
-start_held_standby() { start_standby && is_ready && remove_hold_attribute && forget_hold; }
+# The primary scores a standby only when that has published its stream, which the next monitor would do seconds later.
+announce_stream() {
+  for _ in {1..10}; do
+    ! has_wal_receiver || break
+    sleep 0.1
+  done
+  find_and_publish_stream
+}
+
+start_held_standby() { start_standby && is_ready && remove_hold_attribute && forget_hold && announce_stream; }
 
 unpark() {
   read_control || return
@@ -119,21 +102,32 @@ restart_standby() {
   if is_rejoining; then start_standby; else start_held_standby; fi
 }
 
-# Without a leader, a primary that outlives the stream cannot lower the standby's score.
+# A primary that outlives the stream may have no leader to lower the standby's score, or take another replica for this one.
 is_left_behind() {
-  is_trusted && ! DROVER_TOOL_TIMEOUT=3 has_leader 2>/dev/null && as_owner "$bindir/pg_isready" -q -t 1 -d "$source" && ! is_streaming
+  is_trusted && as_owner "$bindir/pg_isready" -q -t 1 -d "$source" && ! is_streaming && ! is_trusted_without_primary
+}
+
+resume_recovery() {
+  log "no standby was promoted, so the crash recovery continues"
+  end_server
+  (recover_primary) || give_up "the crash recovery has failed; read the log of the node"
+  remove_hold_attribute && forget_hold && park
 }
 
 work() {
+  find_and_publish_stream
   # A daemon that restarts forgets a failed fencing.
   if is_left_behind || DROVER_TOOL_TIMEOUT=3 has_fencing_failed_since_stream; then end_trust; fi
   ! is_outdated "$this_node" || note_outdated
   if is_parked; then
     unpark
+  elif is_older "$run/interrupted" "$TAKEOVER_TIMEOUT" && is_last_primary "$this_node"; then
+    resume_recovery
   elif is_ready && ! is_detached && lacks_limits; then
     restart_standby 'the primary has raised a limit such as max_connections'
   elif ! is_rejoining && is_trusted_without_primary; then
     renew_trust
+    end_blocking_queries
   else
     rejoin
   fi
@@ -151,7 +145,7 @@ rejoin() {
     if ! is_held && is_in_production; then return 0; fi
     if ((code != DIVERGED && code != LACKS_WAL)); then
       accept "$code" "$output"
-      ! is_detached || restart_standby 'it has no WAL that the primary lacks, and may stream'
+      if is_detached; then restart_standby 'it has no WAL that the primary lacks, and may stream'; else find_and_publish_stream; fi
       return
     fi
     log "$output"
@@ -163,6 +157,7 @@ rejoin() {
   create_repairs
   [[ ! -e $run/repaired ]] || method=replace
   if [[ -e $run/attempts ]] && (($(wc -l <"$run/attempts") >= MAX_ATTEMPTS)) || [[ -e $run/repaired && -e $(<"$run/repaired")/data ]]; then
+    ((${code:-0} != LACKS_WAL)) || give_up "$output, although it is a fresh copy; raise wal_keep_size or max_replication_slots there"
     give_up "the server does not start as a standby; read PostgreSQL's log"
   fi
   output=$(as_owner "$library/pgsql-repair" "$method" "$primary")
@@ -172,5 +167,5 @@ rejoin() {
     echo "$output" >"$run/repaired"
     set_attribute set-aside "$output"
   fi
-  start_standby
+  start_standby && announce_stream
 }

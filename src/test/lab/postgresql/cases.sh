@@ -296,12 +296,12 @@ case_crash-recovery-fails-only-if-it-stalls() {
 case_shutdown-fails-only-if-it-stalls() {
   local checkpointer
   parameters=(rejoin_stall_timeout=10)
-  # The shutdown waits for the archiver, which has work for longer than the limit.
-  set_option node1 archive_mode=on
-  set_option node1 "archive_command = 'sleep 1.1'"
   lead node1
   server node1 start
-  sql node1 "SELECT pg_logical_emit_message(false, 'filler', ''), pg_switch_wal() FROM generate_series(1, 12)" >/dev/null
+  # The checkpointer wakes up regularly for longer than the limit, but the shutdown waits for another process.
+  checkpointer=$(sql node1 "SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'")
+  stall_shutdown "$checkpointer" 13 &
+  eventually "no process is suspended" test -e "$ROOT/stalled"
   returns 0 node1 demote
   eventually "node1 is not promoted" sql node1 'SELECT pg_promote()'
   agent node1 monitor || true # ends the hold of a slow start
@@ -310,6 +310,16 @@ case_shutdown-fails-only-if-it-stalls() {
   parameters=(rejoin_stall_timeout=1)
   returns 1 node1 demote
   require "the demotion does not name the stall" has_logged node1 'the shutdown has not advanced'
+}
+
+# stall_shutdown CHECKPOINTER SECONDS
+stall_shutdown() {
+  local writer end=$((SECONDS + $2))
+  writer=$(sql node1 "SELECT pid FROM pg_stat_activity WHERE backend_type = 'walwriter'")
+  kill -STOP "$writer"
+  touch "$ROOT/stalled"
+  while ((SECONDS < end)); do kill -HUP "$1" && sleep 0.3; done
+  kill -CONT "$writer"
 }
 
 case_never-fills-a-missing-mount() {
@@ -499,7 +509,7 @@ case_checks-show-lag-a-lost-stream-and-waiting-commits() {
 case_rejects-invalid-parameters() {
   local parameter
   for parameter in rejoin_source= 'rejoin_source=host=a password=hunter2' rejoin_max_divergence=1GB rejoin_stall_timeout=0 \
-    maxlag=16MB max_silence=1min pgport=x CRM_meta_promoted_max=2; do
+    maxlag=16MB max_silence=1min max_recovery_time=0 continue_alone_after=true pgport=x CRM_meta_promoted_max=2; do
     parameters=("$parameter")
     returns 2 node1 start
     returns 7 node1 monitor

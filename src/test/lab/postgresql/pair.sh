@@ -23,7 +23,7 @@ refute() { ! "${@:2}" || fail "$1"; }
 
 # eventually WHAT COMMAND…
 eventually() {
-  local end=$((SECONDS + 300))
+  local end=$((SECONDS + ${CASE_PATIENCE:-300}))
   until "${@:2}"; do
     ((SECONDS < end)) || fail "$1"
     sleep 0.1
@@ -71,6 +71,10 @@ configure() {
   echo "key of $1" | owner tee "$(data "$1")/server.key" >/dev/null
 }
 set_option() { echo "$2" >>"${pgdata[$1]}/postgresql.conf"; }
+make_synchronous() {
+  set_option node1 synchronous_standby_names=node2
+  set_option node2 synchronous_standby_names=node1
+}
 server() { owner "$BIN/pg_ctl" -s -D "${pgdata[$1]}" "${@:2}" >>"$ROOT/$1/agent.log" 2>&1 || fail "pg_ctl $2 on $1"; }
 
 # set_up NODE ARGUMENT…
@@ -135,13 +139,15 @@ start_pair() {
 
 # Ends all processes that work in the node's directory, and forgets what a reboot forgets.
 lose_power() {
-  local processes worker
-  worker=$(cat "$ROOT/$1"/run/*/worker 2>/dev/null) && ! is_idle "$1" && kill -KILL -- "-$worker"
+  local processes job group
+  for job in worker:work guard:guard archiver:archive; do
+    group=$(cat "$ROOT/$1"/run/*/"${job%:*}" 2>/dev/null) && grep -qsxz "${job#*:}" "/proc/$group/cmdline" && { kill -KILL -- "-$group" || true; }
+  done
   while processes=$(find /proc/[0-9]*/cwd -maxdepth 0 -lname "$ROOT/$1/*" 2>/dev/null | cut -d/ -f3) || true; [ -n "$processes" ]; do
     # shellcheck disable=SC2086 # one word for each process
     kill -KILL $processes 2>/dev/null || true
   done
-  rm -rf "$ROOT/$1"/run/* "$ROOT/$1"/.s.PGSQL.* "$CLUSTER/$1"/{db-rejoin,lsn_location-db}
+  rm -rf "$ROOT/$1"/run/* "$ROOT/$1"/.s.PGSQL.* "$CLUSTER/$1"/{db-rejoin,db-stream,progress-db,lsn_location-db}
 }
 
 has_no_standby() { [ -z "$(sql node1 'SELECT pg_terminate_backend(pid) FROM pg_stat_replication')" ] && ! check node2 streaming 2>/dev/null; }
@@ -206,10 +212,12 @@ follows() {
 }
 is_scored() { monitor_primary "$1" && [ "$(attribute "$2" master-db)" = 1000 ]; }
 
+follows_and_is_scored() { is_scored "$1" "$2" || ! attempt "$2"; }
+
 # settle PRIMARY STANDBY
 settle() {
   eventually "$2 does not follow $1" follows "$2"
-  eventually "$2 gets no score" is_scored "$1" "$2"
+  eventually "$2 gets no score" follows_and_is_scored "$1" "$2"
   # The stream may have begun after the last monitor.
   attempt "$2"
 }

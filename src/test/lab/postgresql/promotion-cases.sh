@@ -248,7 +248,7 @@ case_crashed-primary-rejoins-although-waiting-commits-use-all-connections() {
   crash_with_unreplicated_commit
   promote_node2
   sql node2 'CREATE TABLE orders ()'
-  set_option node2 synchronous_standby_names=node1
+  make_synchronous
   set_option node2 max_connections=6
   server node2 restart
   for _ in 1 2 3; do sql node2 'INSERT INTO orders DEFAULT VALUES' & done
@@ -286,7 +286,7 @@ case_counts-commits-beside-empty-wal-files() {
 # lose_wal [ROW…]: the primary crashes, and loses the WAL of `b` and these rows. One commit is less than its recovery will write.
 lose_wal() {
   local file row
-  set_option node1 synchronous_standby_names=node2
+  make_synchronous
   start_monitored_pair
   insert node1 a
   sql node1 "CHECKPOINT; DELETE FROM rows WHERE ctid = '(0,2)'"
@@ -429,6 +429,7 @@ case_reports-the-commits-of-a-former-primary() {
   set_option node2 synchronous_standby_names=node1
   set_option node2 synchronous_commit=local
   crash_with_unreplicated_commit
+  set_option node1 synchronous_standby_names=node2
   returns 0 node1 start
   promote_node2
   expect_rejoin

@@ -1,0 +1,199 @@
+# The cases of `run` about a synchronous primary that continues alone.
+# shellcheck shell=bash disable=SC2034,SC2154 # `run` and pair.sh have the variables
+
+marks() { (cd "$CLUSTER" && compgen -G 'node?/ineligible-db' | cut -d/ -f1 | paste -sd ' ') || true; }
+is_waiting_on() { [ -n "$(sql "$1" 'SHOW synchronous_standby_names')" ]; }
+has_left() { monitor_primary "$1" && ! is_waiting_on "$1"; }
+
+start_pair_that_may_continue() {
+  parameters=(continue_alone_after=1)
+  make_synchronous
+  start_monitored_pair
+  require "there is no record" test -e "$CLUSTER/version"
+  expect "the marks" "$(marks)" ''
+}
+
+continue_alone() {
+  start_pair_that_may_continue
+  cut_replication
+  eventually "node1 does not continue alone" has_left node1
+  expect "the marks and scores" "$(marks) $(scores)" 'node2 1001 -1000'
+  insert node1 b
+}
+
+case_continues-alone-and-waits-again-when-the-standby-has-returned() {
+  continue_alone
+  expect_no_problem node1
+  lead node1
+  settle node1 node2
+  require "commits do not wait" is_waiting_on node1
+  expect "the marks" "$(marks)" ''
+  lose_power node1
+  takeover_returns 0
+  expect "the marks after the promotion" "$(marks)" node1
+  require "the promotion has not begun with the waiting" is_waiting_on node2
+  eventually "node2 does not continue alone" has_left node2
+  insert node2 c
+  require "node2 has lost a commit" has_rows node2 'a b c'
+}
+
+case_standby-of-a-primary-that-was-alone-is-not-promoted-whatever-its-score() {
+  continue_alone
+  lose_power node1
+  echo 1000 >"$CLUSTER/node2/master-db"
+  parameters=()
+  touch "$CLUSTER/older-member"
+  takeover_returns 1
+  require "the refusal names no command" has_logged node2 'drover attribute unset node2 ineligible-db'
+  rm "$CLUSTER/node2/ineligible-db"
+  takeover_returns 0
+}
+
+case_deposed-primary-that-was-started-by-hand-does-not-take-the-record() {
+  start_pair_that_may_continue
+  lose_power node1
+  takeover_returns 0
+  lose_power node2
+  rm "$(data node1)/postmaster.pid"
+  server node1 start
+  lead node1
+  returns 1 node1 monitor OCF_RESKEY_CRM_meta_{interval=1000,role=Promoted}
+  expect "the marks and scores" "$(marks) $(scores)" 'node1 -1000 1001'
+  echo void | tee "$CLUSTER"/node{1,2}/ineligible-db >/dev/null
+  rm "$(data node1).rejoin/standby"
+  monitor_primary node1
+  expect "the marks after a restore of the cluster" "$(marks)" node2
+}
+
+case_does-not-continue-alone-before-that-is-recorded() {
+  start_pair_that_may_continue
+  touch "$CLUSTER/leaderless"
+  cut_replication
+  monitor_primary node1
+  touch -d '-1 hour' "$(state_file node1 unacknowledged)"
+  refute "node1 continues without a leader" has_left node1
+  rm "$CLUSTER/leaderless"
+  eventually "node1 does not continue alone" has_left node1
+}
+
+has_restored_waiting() { attempt node2 && monitor_primary node1 && is_waiting_on node1; }
+has_confirmed_waiting() { cmp -s "$(state_file node1 confirmed)" "$(state_file node1 unconfirmed)"; }
+
+case_returning-standby-is-eligible-only-after-a-checkpoint-and-a-flush() {
+  local checkpointer receiver
+  continue_alone
+  checkpointer=$(sql node1 "SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'")
+  kill -STOP "$checkpointer"
+  lead node1
+  eventually "the waiting is not turned on" has_restored_waiting
+  receiver=$(sql node2 'SELECT pid FROM pg_stat_wal_receiver')
+  monitor_primary node1
+  expect "the marks before the checkpointer has turned the waiting on" "$(marks)" node2
+  kill -STOP "$receiver"
+  insert node1 c
+  kill -CONT "$checkpointer"
+  eventually "the waiting is not confirmed" has_confirmed_waiting
+  monitor_primary node1
+  expect "the marks while node2 lacks a commit" "$(marks)" node2
+  kill -CONT "$receiver"
+  settle node1 node2
+}
+
+case_leaves-at-once-when-the-standby-was-stopped() {
+  start_pair_that_may_continue
+  parameters=(continue_alone_after=3600)
+  returns 0 node2 stop
+  eventually "the sender does not exit" has_no_sender
+  returns 0 node1 notify OCF_RESKEY_CRM_meta_notify_{type=post,operation=stop,stop_uname=node2}
+  expect "the marks" "$(marks)" node2
+  insert node1 b
+}
+
+case_restart-begins-with-the-waiting() {
+  continue_alone
+  lose_power node2
+  kill -KILL "$(server_id node1)"
+  returns 0 node1 demote
+  notified=node1 announce node1 active_uname=node1
+  returns 0 node1 promote
+  require "commits do not wait" is_waiting_on node1
+  eventually "node1 does not continue alone" has_left node1
+}
+
+case_removing-the-parameter-restores-the-waiting-and-then-removes-the-record() {
+  continue_alone
+  parameters=()
+  monitor_primary node1
+  eventually "commits do not wait" is_waiting_on node1
+  expect "the marks" "$(marks)" node2
+  lead node1
+  settle node1 node2
+  refute "the record remains" test -e "$CLUSTER/version"
+}
+
+case_alter-system-makes-the-standby-ineligible() {
+  start_pair_that_may_continue
+  sql node1 "ALTER SYSTEM SET synchronous_standby_names = ''"
+  server node1 reload
+  eventually "the setting is not in force" has_left node1
+  monitor_primary node1
+  expect "the marks and scores" "$(marks) $(scores)" 'node2 1001 -1000'
+  examination_says 0 node1 'continue_alone_after has no effect, because replication is asynchronous'
+  sql node1 "ALTER SYSTEM SET synchronous_standby_names = 'node2'"
+  server node1 reload
+  settle node1 node2
+  examination_says 0 node1 'continue_alone_after has no effect, because ALTER SYSTEM'
+}
+
+case_restores-a-mark-that-was-removed-while-it-is-alone() {
+  continue_alone
+  rm "$CLUSTER/node2/ineligible-db"
+  monitor_primary node1
+  expect "the marks" "$(marks)" node2
+  rm "$CLUSTER/node2/ineligible-db"
+  touch "$CLUSTER/leaderless"
+  monitor_primary node1
+  eventually "commits do not wait" is_waiting_on node1
+}
+
+case_parameter-has-no-effect-with-an-older-member-or-agent() {
+  parameters=(continue_alone_after=1)
+  make_synchronous
+  start_pair
+  eventually "node2 gets no score" is_scored node1 node2
+  refute "there is a record" test -e "$CLUSTER/version"
+  examination_says 0 node1 'no effect, because a standby has the agent of an earlier release'
+  touch "$CLUSTER/older-member"
+  settle node1 node2
+  monitor_primary node1
+  examination_says 0 node1 'no effect, because a member runs an earlier release'
+  returns 0 node2 stop
+  eventually "the sender does not exit" has_no_sender
+  refute "node1 continues alone" has_left node1
+}
+
+case_failed-promotion-leaves-the-former-primary-eligible() {
+  start_pair_that_may_continue
+  returns 0 node1 demote OCF_RESKEY_CRM_meta_notify_promote_uname=node2
+  replace_program pg_ctl 'exit 1'
+  promotion_returns 1 node2
+  expect "the marks after the promotion" "$(marks)" node1
+  restore_program pg_ctl
+  returns 0 node2 demote
+  expect "the marks after the demotion" "$(marks)" ''
+  promotion_returns 0 node1
+}
+
+has_attribute() { [ "$(attribute "$1" "$2")" = "$3" ]; }
+
+case_going-back-to-the-last-release-restores-the-waiting() {
+  cp -a "$OCF" "$ROOT/ocf"
+  OCF=$ROOT/ocf
+  continue_alone
+  sed -i /continue_alone_after/d "$OCF/lib/drover/pgsql-metadata.xml"
+  eventually "commits do not wait" is_waiting_on node1
+  eventually "the earlier release could promote node2" has_attribute node2 db-rejoin not-eligible
+  lead node1
+  eventually "node2 stays banned" has_attribute node2 db-rejoin ''
+  expect "the marks" "$(marks)" ''
+}
