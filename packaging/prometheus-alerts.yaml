@@ -60,8 +60,15 @@ groups:
           summary: The resource {{ $labels.resource }} has failed on {{ $labels.node }}
           description: "After you have fixed the cause: `drover resource cleanup {{ $labels.resource }}`"
 
+      - alert: DroverSingleCopy
+        expr: max by (job, resource) (drover_single_copy) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: The service {{ $labels.resource }} has only one copy of its latest data
+          description: "No other node is eligible for promotion, so it cannot fail over. `drover status` says which node must catch up."
+
       - alert: DroverCannotFailOver
-        expr: min by (job, resource) (drover_failover_ready) == 0
+        expr: min by (job, resource) (drover_failover_ready) == 0 unless on (job, resource) drover_single_copy > 0
         labels: {severity: warning}
         annotations:
           summary: The service {{ $labels.resource }} cannot fail over

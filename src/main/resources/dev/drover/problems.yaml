@@ -32,7 +32,15 @@ Resources:
     text: |-
       A promotable clone has no promoted instance. `drover why RESOURCE` says why.
       Check the data before you force a promotion: an agent withholds its
-      promotion score from an outdated replica.
+      promotion score from an outdated replica, or marks its node with the
+      attribute `ineligible-RESOURCE`.
+  single-copy:
+    see: docs/troubleshooting.md
+    text: |-
+      The primary has marked all other nodes with `ineligible-RESOURCE`, because
+      they may lack its latest data. If it fails now, the service waits for it.
+      The primary removes a mark when that node has caught up. If you remove it
+      yourself, a failover can lose data.
   resource-unmanaged:
     see: docs/maintenance.md
     text: |-

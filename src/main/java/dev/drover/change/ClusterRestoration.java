@@ -1,5 +1,8 @@
 package dev.drover.change;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import dev.drover.state.EligibilityRecord;
 import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationChange.Result;
 import dev.drover.change.ConfigurationChange.Target;
@@ -79,6 +82,7 @@ public final class ClusterRestoration {
     }
     var file = new ConfigurationFile(text.name(), text.text(), store.isForced(), true);
     List<ConfigurationOverride> changes = new ArrayList<>(plan.overrides());
+    changes.addAll(plan.voiding());
     changes.removeIf(each -> each.removalIfEnded(Instant.now()).isPresent());
     // A backup must be able to replace rules that fail, and they say nothing about its effect.
     boolean isPreviewed =
@@ -130,6 +134,7 @@ public final class ClusterRestoration {
       if (plan.hasNewConfiguration()) {
         FailedCommandException.requireSuccess(store.apply(new ApplyConfiguration(file, index)));
       }
+      voidEligibility(plan);
       for (ConfigurationOverride override : plan.overrides()) {
         if (override.value() != null && Secrets.isMasked(override.name(), override.value())) {
           warn.accept("not restored, because the backup has only a mask: " + override.describe());
@@ -149,7 +154,17 @@ public final class ClusterRestoration {
               .formatted(failure.getMessage()));
     }
     InterruptionNotice.set(null);
-    return CommandResponse.ok("restored");
+    return CommandResponse.ok(
+        Stream.concat(
+                Stream.of("restored"),
+                plan.records().stream().map(EligibilityRecord::explainVoiding))
+            .collect(Collectors.joining("\n")));
+  }
+
+  private void voidEligibility(RestorePlan plan) throws IOException {
+    for (ConfigurationOverride change : plan.voiding()) {
+      commit(new OverrideConfiguration(change));
+    }
   }
 
   private boolean isUnchanged(ClusterBackup present) throws IOException, InputException {

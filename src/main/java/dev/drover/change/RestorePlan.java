@@ -1,5 +1,9 @@
 package dev.drover.change;
 
+import dev.drover.model.config.RemoteNodes;
+import java.util.stream.Stream;
+import java.util.UUID;
+import dev.drover.state.EligibilityRecord;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
@@ -17,9 +21,12 @@ import org.jspecify.annotations.Nullable;
  * stay removed, and a configured cluster keeps what it knows about the disks of DRBD.
  *
  * @param overrides those to make, and removals of others
+ * @param records the records of eligibility in the cluster or the backup, which are voided
+ * @param voiding the changes that void them
  */
 public record RestorePlan(
-    boolean hasNewConfiguration, boolean hasNewRules, List<ConfigurationOverride> overrides) {
+    boolean hasNewConfiguration, boolean hasNewRules, List<ConfigurationOverride> overrides,
+ List<EligibilityRecord> records, List<ConfigurationOverride> voiding) {
   /**
    * Compares a cluster with a backup.
    *
@@ -31,16 +38,19 @@ public record RestorePlan(
     Configuration configuration =
         ListedNodes.applyTo(
             new ShownConfiguration(0, backup.configuration()).configuration(), nodes);
+    List<EligibilityRecord> records = findRecords(present, backup);
     List<ConfigurationOverride> overrides = new ArrayList<>();
     for (ConfigurationOverride override : present.overrides()) {
       if (!OperatorRevocation.isRevocation(override)
           && !DrbdFencing.isMark(override)
+          && !EligibilityRecord.isPart(override)
           && backup.overrides().stream().noneMatch(override::hasSameSubject)) {
         overrides.add(override.removal());
       }
     }
     for (ConfigurationOverride override : backup.overrides()) {
       if (hasSubject(configuration, override)
+          && !belongsToAny(records, override)
           && (present.configuration().isBlank() || !DrbdFencing.isMark(override))
           && present.overrides().stream().noneMatch(other -> isSame(override, other))) {
         overrides.add(override);
@@ -50,7 +60,33 @@ public record RestorePlan(
         !backup.configuration().isBlank()
             && !present.configuration().equals(backup.configuration()),
         !present.rules().equals(backup.rules()),
-        overrides);
+        overrides,
+        records,
+        toVoiding(records, RemoteNodes.declaredIn(configuration)));
+  }
+
+  private static List<EligibilityRecord> findRecords(ClusterBackup present, ClusterBackup backup) {
+    return Stream.concat(present.overrides().stream(), backup.overrides().stream())
+        .filter(EligibilityRecord::isVersion)
+        .map(EligibilityRecord::primitiveOf)
+        .distinct()
+        .map(primitive -> EligibilityRecord.of(present.overrides(), primitive))
+        .toList();
+  }
+
+  private static boolean belongsToAny(
+      List<EligibilityRecord> records, ConfigurationOverride override) {
+    return EligibilityRecord.isPart(override)
+        && records.stream()
+            .anyMatch(record -> record.primitive().equals(EligibilityRecord.primitiveOf(override)));
+  }
+
+  /** The leader adds the marks to the version by itself, unless it runs an older release. */
+  private static List<ConfigurationOverride> toVoiding(
+      List<EligibilityRecord> records, Configuration configuration) {
+    return records.stream()
+        .flatMap(record -> record.toVoiding(UUID.randomUUID().toString(), configuration).stream())
+        .toList();
   }
 
   /** Returns whether a configuration contains what an override is about. */
@@ -76,6 +112,11 @@ public record RestorePlan(
   List<String> describe(ClusterBackup present, ClusterBackup backup) {
     List<String> lines = new ArrayList<>(overrides.isEmpty() ? List.of() : List.of("Overrides:"));
     overrides.forEach(override -> lines.add("  " + override.describe()));
+    records.forEach(
+        record ->
+            lines.add(
+                "Eligibility:\n  no node is eligible for the promotion of %s, until its primary renews the record"
+                    .formatted(record.primitive())));
     if (hasNewRules) {
       int files = backup.rules().size();
       lines.add(
@@ -94,6 +135,6 @@ public record RestorePlan(
   }
 
   public boolean isEmpty() {
-    return !hasNewConfiguration && !hasNewRules && overrides.isEmpty();
+    return !hasNewConfiguration && !hasNewRules && overrides.isEmpty() && records.isEmpty();
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.controller.gate.ActivationLimits;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.gate.LostChanges;
@@ -145,11 +146,13 @@ public final class ClaimEnforcer {
     List<Holder> holders =
         SafetyGate.findHolders(
             operation, current.state(), decision.assessment(), limits, ownServices, now);
-    if (holders.isEmpty() && handovers.permits(operation, ownServices, now)) {
+    if (holders.isEmpty()
+        && !promotesIneligibleNode(operation)
+        && handovers.permits(operation, ownServices, now)) {
       return true;
     }
     if (holders.isEmpty() && operationTracker.isActivating(operation.instance())) {
-      // A plan repeats a start that is still running. That one had passed the handover.
+      // A plan repeats a start that is still running. That one had passed these checks.
       return false;
     }
     String resource = operation.entry().resource();
@@ -166,6 +169,14 @@ public final class ClaimEnforcer {
       }
     }
     return false;
+  }
+
+  private boolean promotesIneligibleNode(PlannedOperation operation) {
+    return IneligibilityAttribute.forbids(
+        operation.entry().task(),
+        operation.entry().resource(),
+        operation.node(),
+        current.state().configuration());
   }
 
   /** Whether the machine of a guest node may run on a node that is lost, and not fenced yet. */
@@ -450,7 +461,7 @@ public final class ClaimEnforcer {
         continue;
       }
       List<Refusal> added = present.stream().filter(each -> !earlier.contains(each)).toList();
-      added.forEach(refusal -> current.addEvent(EventLine.operationRefused(node.name(), refusal)));
+      added.forEach(refusal -> current.addEvent(EventLine.operationRefused(node.name(), refusal, current.state().configuration())));
       current.edit(
           status -> {
             NodeDraft draft = status.node(node.name());

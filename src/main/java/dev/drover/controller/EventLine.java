@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import dev.drover.model.config.Configuration;
 import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.executor.AgentResult;
 import dev.drover.model.plan.Action;
@@ -65,7 +66,12 @@ public record EventLine(
   }
 
   /** Describes an operation that the safety gate keeps from starting on a node. */
-  static EventLine operationRefused(String node, Refusal refusal) {
+  static EventLine operationRefused(String node, Refusal refusal, Configuration configuration) {
+    if (refusal.lacksEligibility(node, configuration)) {
+      return problem(
+          "%s on %s: %s refused by the safety gate (the node is not eligible)"
+              .formatted(refusal.resource(), node, refusal.task()));
+    }
     if (refusal.awaitsHandover()) {
       return problem(
           "%s on %s: %s refused by the safety gate (its handover is not complete)"

@@ -136,9 +136,18 @@ public final class ClusterMember
               if (entry instanceof LogEntry.NodeListChange) {
                 parts.nodeListExchange.readLog();
               }
-              configurationNotifier.entryApplied(entry);
+              if (!changesOnlyVersion(entry, before)) {
+                configurationNotifier.entryApplied(entry);
+              }
               parts.alerts.entryApplied(entry, before, activeLeader() != null);
             });
+  }
+
+  /** Whether an agent has written the marks that its record had already, which needs no plan. */
+  private boolean changesOnlyVersion(LogEntry entry, ClusterState before) {
+    return entry instanceof LogEntry.OverrideChange change
+        && change.expectedVersion() != null
+        && before.configuration().equals(parts.replicatedState.appliedConfiguration());
   }
 
   void operationEnded(OperationAssignment assignment, AgentResult result) {
@@ -640,6 +649,7 @@ public final class ClusterMember
           .clusterController()
           .rulesChanged(parts.rules.planner(Decider.LEADER), context.clock().instant());
     }
+    parts.leadershipManager.eligibility().configurationChanged(activeLeader);
     activeLeader.configured(parts.replicatedState.current().state().configuration());
     parts.pair.configurationChanged();
   }

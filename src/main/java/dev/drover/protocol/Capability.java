@@ -43,7 +43,10 @@ public enum Capability {
   EXTRA_BLOCK_READS(7),
 
   /** A leader finds out who has the key of a validator, and nodes check key files. */
-  VALIDATOR_KEY(7);
+  VALIDATOR_KEY(7),
+
+  /** Members check the version of a record of eligibility, and a leader obeys its marks. */
+  ELIGIBILITY(7);
 
   private final int version;
 

@@ -1,5 +1,6 @@
 package dev.drover.state;
 
+import java.util.Optional;
 import dev.drover.model.StoredName;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
@@ -95,6 +96,10 @@ public final class ClusterStateMachine {
       return applyNodes(index, change);
     }
     if (entry instanceof LogEntry.OverrideChange change) {
+      Optional<String> mismatch = findMismatch(change.expectedVersion());
+      if (mismatch.isPresent()) {
+        return EntryResult.rejected(index, mismatch.get());
+      }
       applyOverrides(index, change);
     } else if (entry instanceof LogEntry.StatusChange change) {
       applyStatus(index, change);
@@ -185,17 +190,43 @@ public final class ClusterStateMachine {
         .formatted(subject, current, expected);
   }
 
-  private void applyOverrides(long index, LogEntry.OverrideChange change) {
-    List<String> events =
-        change.overrides().stream()
-            .map(override -> change.author() + ": " + override.describe())
+  private Optional<String> findMismatch(LogEntry.@Nullable ExpectedVersion expected) {
+    return expected == null
+        ? Optional.empty()
+        : expected.findMismatch(EligibilityRecord.of(snapshot.overrides(), expected.primitive()));
+  }
+
+  /** Returns a line for each changed override, but at most one for a record of eligibility. */
+  private Stream<String> describe(
+      List<ConfigurationOverride> changes, List<ConfigurationOverride> result) {
+    List<String> recorded =
+        changes.stream()
+            .filter(EligibilityRecord::isVersion)
+            .map(EligibilityRecord::primitiveOf)
             .toList();
+    return Stream.concat(
+        changes.stream()
+            .filter(each -> recorded.isEmpty() || !EligibilityRecord.isPart(each))
+            .map(ConfigurationOverride::describe),
+        recorded.stream()
+            .map(
+                primitive ->
+                    EligibilityRecord.of(result, primitive)
+                        .describeChangeFrom(EligibilityRecord.of(snapshot.overrides(), primitive)))
+            .flatMap(Optional::stream));
+  }
+
+  private void applyOverrides(long index, LogEntry.OverrideChange change) {
+    List<ConfigurationOverride> overrides =
+        Overrides.change(snapshot.overrides(), change.overrides(), change.time());
+    List<String> events =
+        describe(change.overrides(), overrides).map(line -> change.author() + ": " + line).toList();
     replaceSnapshot(
         snapshot.withConfiguration(
             index,
             snapshot.configurationName(),
             snapshot.configurationText(),
-            Overrides.change(snapshot.overrides(), change.overrides(), change.time()),
+            overrides,
             new LastChange(change.author(), change.time()),
             appendEvents(index, change.time(), change.author(), Change.OVERRIDE, events)));
   }

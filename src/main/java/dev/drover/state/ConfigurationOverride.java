@@ -202,6 +202,9 @@ public record ConfigurationOverride(
     if (OperatorRevocation.isRevocation(this) && value != null) {
       return toSingleLine(OperatorRevocation.describe(this));
     }
+    if (EligibilityRecord.isVersion(this)) {
+      return toSingleLine(EligibilityRecord.describeVersion(this));
+    }
     String subject = toSingleLine(target);
     String property = toSingleLine(name);
     if (kind != Kind.LOCATION) {
@@ -346,6 +349,7 @@ public record ConfigurationOverride(
         String value = override.value();
         if (override.kind() == kind
             && !OperatorRevocation.isRevocation(override)
+            && !EligibilityRecord.isVersion(override)
             && override.target().equals(target)
             && override.isUtilization() == isUtilization
             && value != null) {

@@ -1,5 +1,6 @@
 package dev.drover.state;
 
+import java.util.Optional;
 import dev.drover.model.StoredName;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.transport.peer.NodeList;
@@ -34,12 +35,32 @@ public sealed interface LogEntry {
    *
    * @param author the operator who changed them
    * @param time in milliseconds since 1970
+   * @param expectedVersion rejects the entry unless it holds; null accepts any. Members before
+   *     protocol version 7 would ignore it.
    */
   record OverrideChange(
       @StoredName("amendments") List<ConfigurationOverride> overrides,
       @StoredName("by") String author,
-      @StoredName("at") long time)
-      implements LogEntry {}
+      @StoredName("at") long time,
+      @Nullable ExpectedVersion expectedVersion)
+      implements LogEntry {
+    /** Creates a change without a condition. */
+    public OverrideChange(List<ConfigurationOverride> overrides, String author, long time) {
+      this(overrides, author, time, null);
+    }
+  }
+
+  /** The version that the {@link EligibilityRecord} of a primitive must have. */
+  record ExpectedVersion(String primitive, String version) {
+    /** Returns why a change of the present record is rejected; empty if it is not. */
+    public Optional<String> findMismatch(EligibilityRecord present) {
+      return present.version().equals(version)
+          ? Optional.empty()
+          : Optional.of(
+              "the record of %s has the version `%s`, expected `%s`"
+                  .formatted(primitive, present.version(), version));
+    }
+  }
 
   /**
    * Changes the reported status.

@@ -1,5 +1,6 @@
 package dev.drover.cli.migration;
 
+import dev.drover.state.EligibilityRecord;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.format.DurableFiles;
@@ -120,6 +121,7 @@ final class ImportCommand implements Callable<Integer> {
       for (ConfigurationOverride earlier : present.snapshot().overrides()) {
         if (export.isOverride(earlier.kind(), earlier.name())
             && !OperatorRevocation.isRevocation(earlier)
+            && !EligibilityRecord.isPart(earlier)
             && overrides.stream().noneMatch(earlier::hasSameSubject)) {
           cluster.send(new OverrideConfiguration(earlier.removal()));
         }

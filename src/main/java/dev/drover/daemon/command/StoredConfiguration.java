@@ -114,6 +114,17 @@ public final class StoredConfiguration {
         });
   }
 
+  /** Changes a record of eligibility, unless its version has changed when the entry is applied. */
+  public void changeOverridesIf(
+      LogEntry.ExpectedVersion expected,
+      List<ConfigurationOverride> changes,
+      String author,
+      Consumer<CommandResponse> respond) {
+    append(
+        new LogEntry.OverrideChange(changes, author, context.currentTimeMillis(), expected),
+        respond);
+  }
+
   private void append(LogEntry change, Consumer<CommandResponse> respond) {
     uncommittedChanges++;
     appender.append(

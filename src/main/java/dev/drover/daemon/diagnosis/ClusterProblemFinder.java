@@ -29,6 +29,7 @@ public final class ClusterProblemFinder {
               RemedyKind.DISABLE_REMOVED_NODE.of(node)));
     }
     ConcludedProblems concluded = new ConcludedProblems(observation);
+    var eligibility = new EligibilityProblems(observation.state(), observation.decision());
     return Stream.of(
             new LeadershipProblems(observation).find(),
             new MembershipProblems(observation).find(),
@@ -37,7 +38,8 @@ public final class ClusterProblemFinder {
             new ForeignStartProblems(observation).find(),
             new KeyProblems(observation).find(),
             new HandoverProblems(observation).find(),
-            concluded.ofResources(),
+            concluded.ofResources().stream().map(eligibility::explain).toList(),
+            eligibility.findSingleCopies(),
             new HoldProblems(observation).find(),
             new ProtectionProblems(observation).find(),
             observation.decision().assessment().examinations().problems(),

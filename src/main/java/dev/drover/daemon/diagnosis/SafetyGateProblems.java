@@ -1,5 +1,6 @@
 package dev.drover.daemon.diagnosis;
 
+import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
@@ -78,6 +79,14 @@ final class SafetyGateProblems {
   private ClusterProblem describe(String node, Refusal refusal) {
     String resource = InstanceName.primitiveOf(refusal.resource());
     boolean isPromotion = refusal.task() == Task.PROMOTE;
+    if (refusal.lacksEligibility(node, configuration)) {
+      return ClusterProblem.error(
+          ProblemId.GATE_REFUSAL,
+          resource,
+          "%s is not promoted on %s: the safety gate refuses that, because %2$s is not eligible (`%s`) and may lack the latest data. The cluster's rules lack the one that considers this"
+              .formatted(resource, node, IneligibilityAttribute.of(resource)),
+          RemedyKind.RETURN_PRIMARY.of(resource).followedBy(RemedyKind.UPGRADE_POLICY.of()));
+    }
     if (refusal.awaitsHandover()) {
       return ClusterProblem.error(
           ProblemId.GATE_REFUSAL,

@@ -139,6 +139,9 @@ public final class ActiveLeader
   private boolean isDeciding;
   private boolean isPlanningPaused;
 
+  /** The number of changes of overrides without which this leader must not decide. */
+  private int awaitedOverrides;
+
   ActiveLeader(
       Dependencies dependencies,
       RaftReplica replica,
@@ -404,8 +407,30 @@ public final class ActiveLeader
     }
   }
 
+  /** Starts no further actions until {@link #overridesApplied} is called. */
+  void overridesRequested() {
+    awaitedOverrides++;
+    clusterController.pausePlanning();
+  }
+
+  /** Continues with the configuration that contains the requested overrides. */
+  void overridesApplied(Configuration configuration) {
+    configured(configuration);
+    awaitedOverrides--;
+    startPlanningIfAllowed();
+  }
+
+  boolean awaitsOverrides() {
+    return awaitedOverrides > 0;
+  }
+
+  /** Appends an entry, unless this member has been elected again since this leader began. */
+  CompletableFuture<?> appendInOwnTerm(byte[] entry) {
+    return replica.appendInTerm(new EpochAndTerm(token().epoch(), token().term()), entry);
+  }
+
   private void startPlanningIfAllowed() {
-    if (isDeciding && !isPlanningPaused) {
+    if (isDeciding && !isPlanningPaused && !awaitsOverrides()) {
       clusterController.start(dependencies.clock().instant());
     }
   }

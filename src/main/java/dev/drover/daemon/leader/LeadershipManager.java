@@ -54,6 +54,7 @@ public final class LeadershipManager implements PausableLeadership {
   private final PairFailover failover;
   private final LeaderLossHandler leaderLossHandler;
   private final BooleanSupplier isClosed;
+  private final EligibilityKeeper eligibility;
   private @Nullable ActiveLeader activeLeader;
   private @Nullable String leader;
 
@@ -92,6 +93,11 @@ public final class LeadershipManager implements PausableLeadership {
     this.failover = failover;
     this.leaderLossHandler = leaderLossHandler;
     this.isClosed = isClosed;
+    this.eligibility = new EligibilityKeeper(context, replicatedState, this::activeLeader);
+  }
+
+  public EligibilityKeeper eligibility() {
+    return eligibility;
   }
 
   @Override
@@ -176,6 +182,7 @@ public final class LeadershipManager implements PausableLeadership {
             state -> LostChanges.discardOutdatedNodes(known, loss, isJustAccepted, rivals),
             () -> restartDeciding(term));
     activeLeader = next;
+    eligibility.leaderCreated(next);
 
     if (isNewTakeover) {
       recordTakeover(next, lostMember, hasOvertaken);

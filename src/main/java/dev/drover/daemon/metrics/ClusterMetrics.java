@@ -1,5 +1,6 @@
 package dev.drover.daemon.metrics;
 
+import dev.drover.daemon.diagnosis.EligibilityProblems;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.surveys.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.diagnosis.ClusterObservation;
@@ -97,6 +98,7 @@ final class ClusterMetrics {
     setVotesAndLinks(observation);
     setProblems(observation);
     setUnhealthyResources(observation);
+    setSingleCopies(observation);
     ReadinessMetrics.report(undecided.get().readiness(), this::set);
   }
 
@@ -374,6 +376,17 @@ final class ClusterMetrics {
     set(
         "drover_resource_unhealthy",
         "Whether the health checks of a resource have failed, and have not passed since",
+        values);
+  }
+
+  private void setSingleCopies(ClusterObservation observation) {
+    Map<Tags, Double> values = new LinkedHashMap<>();
+    new EligibilityProblems(observation.state(), observation.decision())
+        .findSingleCopies()
+        .forEach(problem -> values.put(Tags.of("resource", problem.subject()), 1.0));
+    set(
+        "drover_single_copy",
+        "1 while no node besides that of a service's primary is eligible for promotion",
         values);
   }
 

@@ -1,5 +1,6 @@
 package dev.drover.daemon.readiness;
 
+import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.ConfigurationSettings.Section;
@@ -103,7 +104,7 @@ final class IntendedPlacement {
     return switch (section) {
       case NODE_ATTRIBUTES ->
           SettingSet.without(
-              sets, name -> NODE_MODES.contains(name) || PromotionScoreAttribute.matches(name));
+              sets, name -> NODE_MODES.contains(name) || PromotionScoreAttribute.matches(name) || IneligibilityAttribute.matches(name));
       case RESOURCE_UTILIZATION -> List.of();
       default -> sets;
     };

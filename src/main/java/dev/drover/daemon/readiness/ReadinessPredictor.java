@@ -1,5 +1,6 @@
 package dev.drover.daemon.readiness;
 
+import dev.drover.daemon.diagnosis.EligibilityProblems;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Decision;
@@ -110,6 +111,7 @@ public final class ReadinessPredictor {
   private final DeviceResults devices;
   private final OutageCauses causes;
   private final IntendedPlacement intended;
+  private final List<ClusterProblem> singleCopies;
   private final Map<String, Service> running = new LinkedHashMap<>();
 
   private ReadinessPredictor(
@@ -126,6 +128,7 @@ public final class ReadinessPredictor {
     devices = new DeviceResults(cluster, decision);
     causes = new OutageCauses(devices, decision.assessment());
     intended = new IntendedPlacement(cluster, now);
+    singleCopies = new EligibilityProblems(cluster.state(), decision).findSingleCopies();
   }
 
   /**
@@ -381,6 +384,13 @@ public final class ReadinessPredictor {
   }
 
   private void record(Service service, FaultPrediction prediction) {
+    Optional<ClusterProblem> singleCopy =
+        singleCopies.stream().filter(each -> each.subject().equals(service.config.id())).findFirst();
+    if (singleCopy.isPresent() && prediction.trigger() != Trigger.SERVICE_FAILURE) {
+      // No repair of another obstacle would let the service survive the loss of its node.
+      service.add(staysDown(prediction.trigger(), prediction.node(), singleCopy.get()));
+      return;
+    }
     if (prediction.staysDown()
         && prediction.trigger() == Trigger.POWER_LOSS
         && service.hosts.size() == 1) {

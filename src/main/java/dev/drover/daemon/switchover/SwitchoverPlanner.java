@@ -1,5 +1,8 @@
 package dev.drover.daemon.switchover;
 
+import dev.drover.model.problem.ProblemText;
+import dev.drover.model.config.NodeConfig;
+import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.change.ChangeEffect;
 import dev.drover.daemon.readiness.LiveCluster;
 import dev.drover.daemon.readiness.OutagePredictor;
@@ -139,6 +142,10 @@ public final class SwitchoverPlanner {
       var progress = new SwitchoverProgress(Stage.COMPLETED, service.describePresence());
       return withoutChange(service, new SwitchoverId(service.name(), node, 0), progress);
     }
+    Optional<String> mark = findMark(service, node);
+    if (mark.isPresent()) {
+      return new Rejected(mark.get());
+    }
     SwitchedService afterFailover = simulateFailover(service, node);
     List<String> successors = afterFailover.nextNodes();
     boolean movesCompletely =
@@ -149,6 +156,34 @@ public final class SwitchoverPlanner {
       return new Rejected(explainMissingSuccessor(service, node));
     }
     return planMove(request, service, successors.get(0));
+  }
+
+  /** Explains that the target is not eligible; without a target, that no other node is. */
+  private Optional<String> findMark(SwitchedService service, @Nullable String target) {
+    Configuration configuration = cluster.state().configuration();
+    List<String> targets =
+        configuration.nodes().stream()
+            .map(NodeConfig::name)
+            .filter(node -> target == null || node.equals(target))
+            .filter(node -> !service.presentNodes().contains(node))
+            .toList();
+    if (!service.isPromotable() || targets.isEmpty()) {
+      return Optional.empty();
+    }
+    return service.primitiveNames().stream()
+        .sorted()
+        .filter(
+            name -> IneligibilityAttribute.findMarkedNodes(configuration, name).containsAll(targets))
+        .findFirst()
+        .map(
+            name ->
+                "%s not eligible for the promotion of %s, and may lack the latest data%nhint: wait until the primary has removed the mark, which it does when a node has caught up; `%s` would accept the loss of that data"
+                    .formatted(
+                        ProblemText.namesWith(targets, "is", "are"),
+                        name,
+                        ShellCommand.of(
+                            IneligibilityAttribute.remedyAcceptingLoss(
+                                name, targets.size() == 1 ? targets.get(0) : "NODE", false))));
   }
 
   private static Verdict join(SwitchedService service, SwitchoverId id, @Nullable String node) {

@@ -26,6 +26,7 @@ public final class AgentToolRequestParser {
           "dampening",
           "format",
           "private",
+          "version",
           "latest");
 
   private AgentToolRequestParser() {}
@@ -59,7 +60,7 @@ public final class AgentToolRequestParser {
    *     the message is for people
    */
   public static void check(Map<String, String> fields) {
-    for (String key : List.of("node", "resource", "name")) {
+    for (String key : List.of("node", "resource", "name", "version")) {
       String name = fields.get(key);
       if (name != null && !name.matches("[!-~]{1," + MAX_NAME_LENGTH + "}")) {
         throw new IllegalArgumentException(

@@ -25,7 +25,7 @@ public final class SystemProgramLinks {
 
   /** Matches a use of the directory for something else than the cluster's tools. */
   private static final Pattern OTHER_USE =
-      Pattern.compile("HA_SBIN_DIR\\b(?!\\}?/(?:crm_|attrd_updater|cibadmin))");
+      Pattern.compile("HA_SBIN_DIR\\b(?!\\}?/(?:crm_|attrd_updater|cibadmin|drover_))");
 
   private final Path systemPrograms;
   private final Path linkFolder;

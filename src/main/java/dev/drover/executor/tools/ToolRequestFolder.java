@@ -43,6 +43,9 @@ public final class ToolRequestFolder implements AutoCloseable {
     /** The request succeeded. */
     public static final int OK = 0;
 
+    /** A member runs a release that does not know the request. */
+    public static final int NOT_SUPPORTED = 3;
+
     /** The request is invalid; {@code EX_DATAERR} in {@code sysexits.h}. */
     public static final int INVALID = 65;
 

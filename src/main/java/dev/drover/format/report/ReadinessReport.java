@@ -1,5 +1,6 @@
 package dev.drover.format.report;
 
+import java.util.function.Predicate;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
@@ -40,13 +41,24 @@ public final class ReadinessReport {
       return ProblemReport.of(problems);
     }
     boolean replacesProblems = problems.isEmpty() && readiness.verdict() == Verdict.NOT_READY;
-    return (replacesProblems ? "" : ProblemReport.of(problems)) + of(readiness);
+    return (replacesProblems ? "" : ProblemReport.of(problems))
+        + of(readiness, risk -> !isReportedAsSingleCopy(risk, problems));
+  }
+
+  private static boolean isReportedAsSingleCopy(Risk risk, List<ClusterProblem> problems) {
+    return risk.id.equals(ProblemId.SINGLE_COPY.text())
+        && problems.stream()
+            .anyMatch(each -> each.id().equals(risk.id) && risk.services.contains(each.subject()));
   }
 
   /** Returns one line, followed by a paragraph for each obstacle. */
   public static String of(ClusterReadiness readiness) {
+    return of(readiness, risk -> true);
+  }
+
+  private static String of(ClusterReadiness readiness, Predicate<Risk> isShown) {
     StringBuilder text = new StringBuilder(summarize(readiness)).append('\n');
-    List<Risk> risks = findRisks(readiness);
+    List<Risk> risks = findRisks(readiness).stream().filter(isShown).toList();
     risks.stream()
         .limit(MAX_RISKS)
         .forEach(

@@ -1,5 +1,6 @@
 package dev.drover.format.report;
 
+import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.plan.DecisionExplanation.IneffectiveMove;
@@ -65,6 +66,10 @@ public final class StateReferenceCommands {
       return isTemporarySetting(attribute)
           ? RemedyKind.UNSET_TRANSIENT_ATTRIBUTE.of(node, name)
           : null;
+    }
+    if (IneligibilityAttribute.matches(name)) {
+      // Its removal can lose data, so only the remedies that say so name that command.
+      return null;
     }
     return switch (name) {
       case "standby" -> RemedyKind.END_STANDBY.of(node);

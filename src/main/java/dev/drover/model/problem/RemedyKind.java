@@ -139,6 +139,15 @@ public enum RemedyKind {
   BREAK_CYCLE(
       "remove or reverse one of the orders between the actions that wait for each other", ""),
 
+  // Nodes that are not eligible for promotion
+  AWAIT_ELIGIBILITY("let %1$s run and catch up; the primary then restores the eligibility", ""),
+  RETURN_PRIMARY("bring the last primary of %1$s back, because it has all data", ""),
+  FIND_LATEST_DATA("compare the data of all nodes, including those that are off", ""),
+  ACCEPT_LOST_DATA(
+      "only if no node with later data can return, accept the loss of what %1$s lacks",
+      "drover attribute unset %1$s %2$s"),
+  RAISE_PROMOTION_SCORE("", "drover attribute set %1$s %2$s 1000"),
+
   // Signers
   AWAIT_BLOCK(
       "check that the chain advances, and that %2$s follows it; an idle chain needs a transaction; without a new block, %1$s can safely resume only on the node that signed last, unless that has rebooted",

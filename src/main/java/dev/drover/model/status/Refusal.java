@@ -1,5 +1,6 @@
 package dev.drover.model.status;
 
+import dev.drover.model.config.Configuration;
 import dev.drover.model.task.TaskName;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -9,7 +10,7 @@ import java.util.stream.Stream;
  * An operation that the safety gate keeps from starting.
  *
  * @param holders the nodes on which the resource may be active; empty if its handover is not
- *     complete
+ *     complete, or if its node is not eligible
  */
 public record Refusal(String resource, TaskName task, List<String> holders) {
   /** Returns the operations that are refused on a node. */
@@ -17,7 +18,12 @@ public record Refusal(String resource, TaskName task, List<String> holders) {
     return node.get(NodeFlag.REFUSALS, List.of());
   }
 
-  /** Whether the resource is a signer that may not begin on the node yet. */
+  /** Whether the operation is a promotion on a node that is not eligible. */
+  public boolean lacksEligibility(String node, Configuration configuration) {
+    return IneligibilityAttribute.forbids(task, resource, node, configuration);
+  }
+
+  /** Whether the resource is a signer that may not begin yet, unless it {@link #lacksEligibility}. */
   public boolean awaitsHandover() {
     return holders.isEmpty();
   }

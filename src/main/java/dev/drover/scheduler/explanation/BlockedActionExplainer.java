@@ -1,5 +1,7 @@
 package dev.drover.scheduler.explanation;
 
+import java.util.Map;
+import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.model.Role;
 import dev.drover.model.fact.Cause;
 import dev.drover.model.fact.CloneOptions;
@@ -91,6 +93,12 @@ final class BlockedActionExplainer {
     }
     Optional<Refusal> refusal = context.findRefusal(start);
     if (refusal.isPresent()) {
+      String node = String.valueOf(start.node());
+      String mark = IneligibilityAttribute.of(baseNameOf(start));
+      if (start.task() == Task.PROMOTE
+          && context.nodeNamed(node).map(context::attributesOf).orElse(Map.of()).containsKey(mark)) {
+        return Relation.NOT_ELIGIBLE.of(node, mark);
+      }
       return refusal.get().awaitsHandover()
           ? Topic.HANDOVER_REFUSED.of(String.valueOf(start.node()))
           : new About(Topic.REFUSED_BY_GATE, refusal.get().holders());

@@ -1,5 +1,8 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.fact.PromotionScoreOnNode;
+import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.model.Role;
 import dev.drover.model.fact.AwaitsSuccessor;
 import dev.drover.model.fact.Frozen;
@@ -38,7 +41,8 @@ final class PromotionObstacleFinder {
     ResourceAssessment instance = context.resource(candidate.instance()).orElseThrow();
     return instance.primitives().allMatch(each -> context.isPromotedNext(each.id()))
         ? Optional.empty()
-        : findRule(instance)
+        : findMark(clone, instance, candidate)
+            .or(() -> findRule(instance))
             .or(() -> findStoppedMember(instance, candidate))
             .or(() -> findDeferral(candidate))
             .or(() -> findByScore(clone, instance, candidate));
@@ -53,6 +57,51 @@ final class PromotionObstacleFinder {
         .map(HasReason.class::cast)
         .findFirst()
         .map(cause -> Relation.PROMOTION_DEFERRED.of(node, cause.reason()).citing(List.of(cause)));
+  }
+
+  /** The mark is no state to refer to, because its removal must never look like a repair. */
+  private Optional<Reason> findMark(
+      ResourceAssessment clone, ResourceAssessment instance, Candidate candidate) {
+    String node = context.nodeName(candidate.node());
+    return instance
+        .primitives()
+        .map(ResourceAssessment::baseName)
+        .filter(name -> hasTerm(candidate, IneligibilityAttribute.of(name)))
+        .findFirst()
+        .map(
+            name ->
+                Relation.NOT_ELIGIBLE
+                    .of(node, IneligibilityAttribute.of(name))
+                    .advising(findRemedyForMark(clone, name, candidate)));
+  }
+
+  private static boolean hasTerm(Candidate candidate, String reason) {
+    return candidate.terms().stream()
+        .anyMatch(
+            term ->
+                term.cause() instanceof PromotionScoreOnNode score && score.reason().equals(reason));
+  }
+
+  private Remedy findRemedyForMark(ResourceAssessment clone, String primitive, Candidate candidate) {
+    String node = context.nodeName(candidate.node());
+    if (clone.primitives().anyMatch(each -> context.isPromotedNext(each.id()))) {
+      return RemedyKind.AWAIT_ELIGIBILITY.of(node);
+    }
+    String mark = IneligibilityAttribute.of(primitive);
+    boolean areAllMarked =
+        context.nodesFor(clone).stream()
+            .allMatch(each -> context.attributesOf(each).containsKey(mark));
+    boolean hasNegativeScore =
+        candidate.terms().stream()
+            .anyMatch(
+                term ->
+                    term.cause() instanceof AgentScore agent
+                        && agent.isSet()
+                        && term.score().isNegative());
+    Remedy safeStep =
+        areAllMarked ? RemedyKind.FIND_LATEST_DATA.of() : RemedyKind.RETURN_PRIMARY.of(primitive);
+    return safeStep.followedBy(
+        IneligibilityAttribute.remedyAcceptingLoss(primitive, node, hasNegativeScore));
   }
 
   /** A cloned group is promoted only where all its members run. */

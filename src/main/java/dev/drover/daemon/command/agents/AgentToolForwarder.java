@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.agents;
 
+import java.util.random.RandomGenerator;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.DaemonStatistics;
 import dev.drover.daemon.core.NodeContext;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Agents must be able to monitor and stop their services without a leader. So if none is elected
  * soon, a member answers queries itself. A change of its own attributes then counts as successful,
- * although it is not committed, and is sent to the next leader.
+ * although it is not committed, and is sent to the next leader. A change of eligibility fails
+ * instead.
  */
 public final class AgentToolForwarder implements ToolRequestFolder.RequestHandler {
   /** Port: sends a request to the leader. Called on the event loop. */
@@ -45,6 +47,9 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
   /** The limit for changes that wait for a leader after their tools have ended. */
   private static final int MAX_DEFERRED_CHANGES = 100;
 
+  /** Tells the pending change of a record of eligibility from other changes of its resource. */
+  private static final String ELIGIBILITY_SCOPE = "eligibility";
+
   private final String node;
   private final NodeEventLoop loop;
   private final DaemonLogger daemonLogger;
@@ -54,6 +59,7 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
   private final Predicate<String> failResource;
   private final Duration electionTime;
   private final ToolChangeOrder.Sequence changeSequence;
+  private final RandomGenerator random;
 
   /** The latest unfinished change of each attribute. On the event loop only. */
   private final Map<Attribute, PendingToolRequest> pendingChanges = new HashMap<>();
@@ -88,7 +94,8 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
     this.ownState = ownState;
     this.failResource = failResource;
     this.electionTime = context.site().electionTimeout().max().multipliedBy(2);
-    this.changeSequence = new ToolChangeOrder.Sequence(context.machine().random());
+    this.random = context.machine().random();
+    this.changeSequence = new ToolChangeOrder.Sequence(random);
   }
 
   @Override
@@ -145,16 +152,24 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
     private boolean isDeferred;
 
     private PendingToolRequest(Map<String, String> arguments, Consumer<AgentToolResponse> respond) {
-      this.arguments = Map.copyOf(arguments);
+      Map<String, String> all = new HashMap<>(arguments);
+      if (AgentToolRequests.changesEligibility(new CommandArguments(arguments))) {
+        all.put(AgentToolRequests.WRITE_ID, Long.toHexString(random.nextLong()));
+      }
+      this.arguments = Map.copyOf(all);
       this.respond = respond;
     }
 
     private Attribute attribute() {
       return new Attribute(
-          arguments.get("scope"),
+          concernsEligibility() ? ELIGIBILITY_SCOPE : arguments.get("scope"),
           arguments.get("node"),
           arguments.get("resource"),
           arguments.get("name"));
+    }
+
+    private boolean concernsEligibility() {
+      return AgentToolRequests.concernsEligibility(new CommandArguments(arguments));
     }
 
     private boolean isChange() {
@@ -209,6 +224,12 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
     private void responseReceived(CommandResponse response) {
       boolean isFromLeader = response.exitCode() != CommandResponse.UNAVAILABLE;
       recordResponse(isFromLeader);
+      if (concernsEligibility() && response.result().isUnknownCommand()) {
+        finish(
+            new AgentToolResponse(
+                AgentToolResponse.NOT_SUPPORTED, "the leader runs an earlier release"));
+        return;
+      }
       if (isFromLeader) {
         if (isDeferred && response.exitCode() != AgentToolResponse.OK) {
           daemonLogger.warn(
@@ -221,6 +242,10 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
       LeaderClient fallback = isLeaderless ? ownState : null;
       if (fallback != null && !isChange()) {
         fallback.send(arguments, this::finish);
+        return;
+      }
+      if (isLeaderless && concernsEligibility()) {
+        finish(response);
         return;
       }
       if (fallback != null && canBeDeferred()) {

@@ -1,5 +1,7 @@
 package dev.drover.daemon.command.agents;
 
+import dev.drover.daemon.command.agents.AgentToolRequests.WriteEligibility;
+import dev.drover.daemon.command.agents.AgentToolRequests.ReadEligibility;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.LeaderHandler;
 import dev.drover.daemon.command.TransientAttributeUpdates;
@@ -55,6 +57,7 @@ public final class AgentToolHandler {
   public AgentToolHandler(
       AgentAttributeHandler attributes,
       AgentQueryHandler queries,
+      AgentEligibilityHandler eligibility,
       ReplicatedState replicatedState,
       ReachableNodes reachableNodes) {
     this.attributes = attributes;
@@ -63,6 +66,9 @@ public final class AgentToolHandler {
     register("set", ChangeAttribute::readSet, attributes::change);
     register("delete", ChangeAttribute::readDelete, attributes::change);
     register("ban", bound(BanResource.class), attributes::ban);
+    register(AgentToolRequests.WRITE_ELIGIBILITY, WriteEligibility::readWrite, eligibility::write);
+    register(AgentToolRequests.DELETE_ELIGIBILITY, WriteEligibility::readDelete, eligibility::write);
+    registerQuery(AgentToolRequests.READ_ELIGIBILITY, ReadEligibility::read, eligibility::read);
     registerQuery("get", ReadAttribute::read, attributes::read);
     registerQuery("get-all", bound(ListAttributeValues.class), attributes::listValues);
     registerQuery("is-shared", bound(IsAttributeShared.class), attributes::showWhetherShared);
@@ -106,6 +112,7 @@ public final class AgentToolHandler {
     CommandArguments arguments = new CommandArguments(command.arguments());
     boolean isOwnAttribute =
         workerNode.equals(arguments.get("node"))
+            && !AgentToolRequests.changesEligibility(arguments)
             && !AttributeScope.OPTION.sentName().equals(arguments.get("scope"));
     return AgentToolRequests.isChange(arguments) && !isOwnAttribute
         ? "`" + workerNode + "` is a worker node: expected a change of its own attributes"

@@ -1,5 +1,8 @@
 package dev.drover.daemon.command.agents;
 
+import dev.drover.model.status.InstanceName;
+import java.util.stream.Stream;
+import java.util.List;
 import dev.drover.executor.tools.AgentToolRequestParser;
 import dev.drover.model.StoredName;
 import dev.drover.protocol.CommandArguments;
@@ -14,6 +17,13 @@ public final class AgentToolRequests {
   /** The requests that change something, and so may only concern a worker node's own things. */
   private static final Set<String> CHANGES = Set.of("set", "delete", "ban");
 
+  static final String READ_ELIGIBILITY = "eligibility-query";
+  static final String WRITE_ELIGIBILITY = "eligibility-write";
+  static final String DELETE_ELIGIBILITY = "eligibility-delete";
+
+  /** The argument that is the same in all copies of one call's write. The daemon adds it. */
+  static final String WRITE_ID = "write-id";
+
   private AgentToolRequests() {}
 
   /** Returns the kind of a request, such as {@code get} or {@code quorum}. */
@@ -23,7 +33,17 @@ public final class AgentToolRequests {
 
   /** Returns whether a request changes an attribute, an option or a location. */
   static boolean isChange(CommandArguments arguments) {
-    return CHANGES.contains(arguments.values().getOrDefault("do", ""));
+    return CHANGES.contains(arguments.values().getOrDefault("do", ""))
+        || changesEligibility(arguments);
+  }
+
+  static boolean changesEligibility(CommandArguments arguments) {
+    String kind = arguments.get("do");
+    return WRITE_ELIGIBILITY.equals(kind) || DELETE_ELIGIBILITY.equals(kind);
+  }
+
+  static boolean concernsEligibility(CommandArguments arguments) {
+    return READ_ELIGIBILITY.equals(arguments.get("do")) || changesEligibility(arguments);
   }
 
   /** Returns whether a request concerns a transient or permanent attribute of a node. */
@@ -135,6 +155,39 @@ public final class AgentToolRequests {
           value,
           arguments.get("dampening"),
           arguments.get("private") != null);
+    }
+  }
+
+  /** Asks for the version of a record of eligibility, and for the marked nodes. */
+  record ReadEligibility(String primitive) {
+    static ReadEligibility read(CommandArguments arguments) {
+      return new ReadEligibility(InstanceName.primitiveOf(arguments.require("resource")));
+    }
+  }
+
+  /**
+   * Changes a record of eligibility, if it has a version.
+   *
+   * @param nodes all nodes that are not eligible; null deletes the record
+   * @param id see {@link #WRITE_ID}
+   */
+  record WriteEligibility(
+      String primitive, String version, @Nullable List<String> nodes, String id) {
+    static WriteEligibility readWrite(CommandArguments arguments) {
+      String[] names = arguments.require("value").split(" ", -1);
+      return read(arguments, Stream.of(names).filter(name -> !name.isEmpty()).distinct().toList());
+    }
+
+    static WriteEligibility readDelete(CommandArguments arguments) {
+      return read(arguments, null);
+    }
+
+    private static WriteEligibility read(CommandArguments arguments, @Nullable List<String> nodes) {
+      return new WriteEligibility(
+          InstanceName.primitiveOf(arguments.require("resource")),
+          arguments.require("version"),
+          nodes,
+          arguments.require(WRITE_ID));
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.drover.daemon.command.changes;
 
+import dev.drover.state.EligibilityRecord;
+import dev.drover.daemon.command.check.RenamedPrimaryCheck;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.NodeMode;
 import dev.drover.change.OperatingSettings;
@@ -183,6 +185,7 @@ public final class ConfigurationCommandHandler {
   private void checkSafetyOptions(Configuration next, LeaderCommandContext request) {
     Optional<String> problem =
         SafeToRunTwiceCheck.findProblem(next, request.state())
+            .or(() -> RenamedPrimaryCheck.findProblem(next, request.state().configuration()))
             .or(
                 () ->
                     HandoverCheck.findProblem(
@@ -238,7 +241,7 @@ public final class ConfigurationCommandHandler {
 
   public void override(OverrideConfiguration command, LeaderCommandContext request) {
     ConfigurationOverride override = command.override();
-    List<ConfigurationOverride> changes = command.changes();
+    List<ConfigurationOverride> changes = withVoiding(command, request);
     changes.stream().filter(each -> !isRemoval(each)).forEach(each -> check(each, request));
     if (changes.stream()
         .anyMatch(each -> each.kind() == ConfigurationOverride.Kind.RESOURCE_OPTION)) {
@@ -253,6 +256,25 @@ public final class ConfigurationCommandHandler {
     } else {
       commit.run();
     }
+  }
+
+  /**
+   * Returns the changes of a command. Only the primary knows what its record should contain, so a
+   * restore voids it by writing any version. The record of a removed resource can be removed.
+   */
+  private List<ConfigurationOverride> withVoiding(
+      OverrideConfiguration command, LeaderCommandContext request) {
+    ConfigurationOverride override = command.override();
+    if (!EligibilityRecord.isVersion(override)) {
+      return command.changes();
+    }
+    String primitive = EligibilityRecord.primitiveOf(override);
+    EligibilityRecord record = EligibilityRecord.of(stored.snapshot().overrides(), primitive);
+    boolean isInUse =
+        record.exists() && request.state().configuration().findResource(primitive).isPresent();
+    return override.value() != null || isInUse
+        ? leadership.eligibility().toVoiding(record, request.leader())
+        : command.changes();
   }
 
   private static boolean mayMoveResources(ConfigurationOverride override) {

@@ -1,5 +1,7 @@
 package dev.drover.daemon.command.nodes;
 
+import java.util.function.Consumer;
+import dev.drover.daemon.leader.EligibilityKeeper;
 import dev.drover.controller.EventLine;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.daemon.command.LeaderCommandContext;
@@ -27,18 +29,21 @@ public final class FencingConfirmationHandler {
   private final VoterReachability voters;
   private final ReachableNodes reachableNodes;
   private final FencingService fencingService;
+  private final EligibilityKeeper eligibility;
 
   public FencingConfirmationHandler(
       NodeContext context,
       OpenLog log,
       VoterReachability voters,
       ReachableNodes reachableNodes,
-      FencingService fencingService) {
+      FencingService fencingService,
+      EligibilityKeeper eligibility) {
     this.context = context;
     this.log = log;
     this.voters = voters;
     this.reachableNodes = reachableNodes;
     this.fencingService = fencingService;
+    this.eligibility = eligibility;
   }
 
   /** Marks the node as down. A member that no site file names any more also loses its vote. */
@@ -46,20 +51,28 @@ public final class FencingConfirmationHandler {
     String node = command.node();
     boolean isUnlistedVoter = voters.isUnlistedVoter(node);
     boolean isConfigured = request.state().configuration().findNode(node).isPresent();
-    if (!isUnlistedVoter || isConfigured) {
+    boolean isNode = !isUnlistedVoter || isConfigured;
+    if (isNode) {
+      NameCheck.checkNode(request.state().configuration(), node);
+      PowerOffConfirmation.requireUnreachable(node, reachableNodes);
+    }
+    if (command.isLossAccepted()) {
+      eligibility.lossAccepted();
+    }
+    if (isNode) {
       markDown(node, request);
     }
-    if (isUnlistedVoter) {
-      removeVote(node, request);
+    Consumer<String> finish =
+        isUnlistedVoter ? text -> removeVote(node, text, request) : request::respondOnceCommitted;
+    if (command.isLossAccepted()) {
+      eligibility.explainVoiding(finish);
     } else {
-      request.respondOnceCommitted("");
+      finish.accept("");
     }
   }
 
   private void markDown(String node, LeaderCommandContext request) {
     String by = request.requestedBy();
-    NameCheck.checkNode(request.state().configuration(), node);
-    PowerOffConfirmation.requireUnreachable(node, reachableNodes);
     fencingService.confirmNodeOff(node, by);
     request
         .leader()
@@ -77,18 +90,18 @@ public final class FencingConfirmationHandler {
             context.clock().instant());
   }
 
-  private void removeVote(String node, LeaderCommandContext request) {
+  private void removeVote(String node, String note, LeaderCommandContext request) {
     var unused =
         Objects.requireNonNull(log.replica())
             .remove(node)
             .whenComplete(
                 (done, problem) ->
-                    context.loop().execute(() -> request.respond(response(node, problem))));
+                    context.loop().execute(() -> request.respond(response(node, note, problem))));
   }
 
-  private static CommandResponse response(String node, @Nullable Throwable problem) {
+  private static CommandResponse response(String node, String note, @Nullable Throwable problem) {
     return problem == null
-        ? CommandResponse.ok(node + " no longer has a vote")
+        ? CommandResponse.ok((node + " no longer has a vote\n" + note).strip())
         : CommandResponse.unavailable(node + " keeps its vote: " + problem.getMessage());
   }
 }

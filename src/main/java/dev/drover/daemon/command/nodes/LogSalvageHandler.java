@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.nodes;
 
+import dev.drover.daemon.leader.EligibilityKeeper;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.protocol.ClusterMessage.CommandRequest;
@@ -11,10 +12,12 @@ import java.util.function.Consumer;
 public final class LogSalvageHandler {
   private final NodeContext context;
   private final StartupLogSelection log;
+  private final EligibilityKeeper eligibility;
 
-  public LogSalvageHandler(NodeContext context, StartupLogSelection log) {
+  public LogSalvageHandler(NodeContext context, StartupLogSelection log, EligibilityKeeper eligibility) {
     this.context = context;
     this.log = log;
+    this.eligibility = eligibility;
   }
 
   /** Opens the readable part of the log. Rejects the command if another member may have a copy. */
@@ -31,10 +34,11 @@ public final class LogSalvageHandler {
         .warn(command.requester() + " accepts the loss of the changes that the damaged log lacks");
     try {
       log.salvage(context.clock().instant());
-      respond.accept(
-          CommandResponse.ok(
-              "%s continues from the readable part of its log%nhint: check the configuration, which may lack the latest changes"
-                  .formatted(context.node())));
+      String result =
+          "%s continues from the readable part of its log%nhint: check the configuration, which may lack the latest changes"
+              .formatted(context.node());
+      eligibility.explainVoiding(
+          voiding -> respond.accept(CommandResponse.ok((result + "\n" + voiding).strip())));
     } catch (IOException e) {
       respond.accept(
           CommandResponse.rejected(

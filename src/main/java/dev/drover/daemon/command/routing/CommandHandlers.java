@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.routing;
 
+import dev.drover.daemon.command.agents.AgentEligibilityHandler;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.LogEntryAppender;
@@ -183,17 +184,19 @@ final class CommandHandlers {
             membership.log(),
             membership.voters(),
             reachableNodes,
-            localNode.fencingService());
+            localNode.fencingService(),
+            leadership.eligibility());
     leaderlessConfirmation =
         new PowerOffConfirmation(
             context, membership, localNode.fencingService(), dependencies.failover(), leadership);
-    logSalvage = new LogSalvageHandler(context, membership.log());
+    logSalvage = new LogSalvageHandler(context, membership.log(), leadership.eligibility());
     deviceTester = new FencingDeviceTester(dependencies);
     examinations = new ExaminationHandler(dependencies, queryThread);
     agentTools =
         new AgentToolHandler(
             new AgentAttributeHandler(context, stored, attributes),
             new AgentQueryHandler(context, rules, reachableNodes),
+            new AgentEligibilityHandler(context, stored, leadership.eligibility()),
             replicatedState,
             reachableNodes);
     agentCatalogue = new AgentCatalogueHandler(survey);

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.routing;
 
+import dev.drover.daemon.leader.EligibilityKeeper;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.ReaderResponseMasking;
@@ -269,7 +270,7 @@ public final class CommandRouter {
         command.command().equals(ConfirmPoweredOff.VERB) ? confirmPoweredOff(command) : null;
     String leader = leadershipManager.reachableLeader();
     if (confirmation != null && confirmation.exitCode() == CommandResponse.OK) {
-      respondOnceLeading(command.requester(), respond, 0);
+      respondOnceLeading(command.requester(), voidEligibility(command, respond), 0);
     } else if (confirmation != null) {
       respond.accept(confirmation);
     } else if (command.command().equals(AgentToolHandler.VERB)
@@ -307,6 +308,23 @@ public final class CommandRouter {
 
   private static ConfirmPoweredOff readConfirmation(ClusterMessage.CommandRequest command) {
     return ArgumentBinding.read(ConfirmPoweredOff.class, new CommandArguments(command.arguments()));
+  }
+
+  /** Voids the records if a confirmation accepts a loss, and returns what adds that to its response. */
+  private Consumer<CommandResponse> voidEligibility(
+      ClusterMessage.CommandRequest command, Consumer<CommandResponse> respond) {
+    if (!readConfirmation(command).isLossAccepted()) {
+      return respond;
+    }
+    EligibilityKeeper eligibility = leadershipManager.eligibility();
+    eligibility.lossAccepted();
+    return response -> {
+      if (response.succeeded()) {
+        eligibility.explainVoiding(text -> respond.accept(response.withText(text)));
+      } else {
+        respond.accept(response);
+      }
+    };
   }
 
   /** Responds to a confirmation once this member has continued alone, and has committed that. */

@@ -284,6 +284,7 @@ public sealed interface Reason {
     GUEST_LOST,
     RAN_WITHOUT_TICKET,
     SCORE_NOT_SET,
+    NOT_ELIGIBLE,
     PROMOTION_DEFERRED,
     HOST_LIST,
     HOST_MAP;
