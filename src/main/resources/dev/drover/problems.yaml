@@ -33,6 +33,17 @@ Resources:
       A promotable clone has no promoted instance. `drover why RESOURCE` says why.
       Check the data before you force a promotion: an agent withholds its
       promotion score from an outdated replica.
+  resource-not-serving:
+    see: docs/monitoring.md
+    text: |-
+      A service runs, but its agent reports that it does not serve, such as a
+      database whose commits wait for a standby. The cluster moves nothing because
+      of that. Remove the cause that `status` names.
+  resource-progress:
+    see: docs/monitoring.md
+    text: |-
+      An agent reports what its instance is doing or waiting for, such as a long
+      recovery. The report says whether you need to act.
   resource-unmanaged:
     see: docs/maintenance.md
     text: |-
@@ -261,6 +272,12 @@ Nodes and fencing:
     text: |-
       A check or agent reports something that needs attention, but does not
       prevent a failover.
+  switchover-obstacle:
+    see: docs/monitoring.md
+    text: |-
+      An agent reports that a switchover away from its instance would take long, or
+      would leave the service impaired. Drover refuses switchovers meanwhile, but a
+      failover is not affected. Remove the cause, or wait until it has ended.
   daemon-not-enabled:
     text: |-
       A node runs Drover, but systemd would not start it at the next boot. The

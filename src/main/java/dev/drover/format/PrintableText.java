@@ -39,4 +39,12 @@ public final class PrintableText {
   public static String inLine(String text) {
     return of(text).replace("\n", "\\n");
   }
+
+  /** Returns a text as one printable line, which is cut after a number of characters. */
+  public static String inShortLine(String text, int maxLength) {
+    String line = inLine(text.strip().replaceAll("\\s+", " "));
+    return line.codePointCount(0, line.length()) <= maxLength
+        ? line
+        : line.substring(0, line.offsetByCodePoints(0, maxLength)) + "…";
+  }
 }

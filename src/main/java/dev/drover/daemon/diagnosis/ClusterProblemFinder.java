@@ -1,5 +1,6 @@
 package dev.drover.daemon.diagnosis;
 
+import dev.drover.model.problem.Remedy;
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
@@ -29,6 +30,8 @@ public final class ClusterProblemFinder {
               RemedyKind.DISABLE_REMOVED_NODE.of(node)));
     }
     ConcludedProblems concluded = new ConcludedProblems(observation);
+    List<InstanceProgress> progress =
+        InstanceProgress.findAll(observation.state(), observation.decision().assessment());
     return Stream.of(
             new LeadershipProblems(observation).find(),
             new MembershipProblems(observation).find(),
@@ -38,6 +41,7 @@ public final class ClusterProblemFinder {
             new KeyProblems(observation).find(),
             new HandoverProblems(observation).find(),
             concluded.ofResources(),
+progress.stream().map(InstanceProgress::toProblem).toList(),
             new HoldProblems(observation).find(),
             new ProtectionProblems(observation).find(),
             observation.decision().assessment().examinations().problems(),
@@ -46,8 +50,18 @@ public final class ClusterProblemFinder {
                 .toList(),
             observation.otherProblems())
         .flatMap(List::stream)
+.map(problem -> withoutReplacedRemedy(problem, progress))
         .sorted(Comparator.comparing(ClusterProblem::severity))
         .toList();
+  }
+
+  private static ClusterProblem withoutReplacedRemedy(ClusterProblem problem, List<InstanceProgress> progress) {
+    boolean isReplaced =
+        progress.stream()
+            .anyMatch(each -> each.primitive().equals(problem.subject()) && each.replaces(problem.remedy()));
+    return isReplaced
+        ? new ClusterProblem(problem.id(), problem.severity(), problem.subject(), problem.cause(), Remedy.NONE)
+        : problem;
   }
 
   private static ClusterProblem toProblem(Instability found) {

@@ -90,6 +90,39 @@ public final class ExaminationCoordinator {
   }
 
   /**
+   * Runs {@code validate-all} of some resources on a node, as far as their options allow that.
+   *
+   * @param then receives the faults; nothing if an examination cannot run now, or has no result
+   */
+  public void validate(String node, List<String> resources, Consumer<Optional<List<ExaminationFault>>> then) {
+    BiPredicate<String, ExaminationSubject> isWanted =
+        (name, subject) ->
+            name.equals(node)
+                && subject.kind() == ExaminationKind.VALIDATION
+                && resources.contains(subject.resource());
+    current().ifPresent(ExaminedNodes::update);
+    List<RecurringExamination> wanted =
+        current().stream()
+            .flatMap(nodes -> nodes.all().stream())
+            .flatMap(each -> each.all().filter(one -> isWanted.test(each.node(), one.subject())))
+            .toList();
+    BooleanSupplier canRun =
+        () -> wanted.equals(current().stream().flatMap(nodes -> select(nodes, isWanted)).toList());
+    if (wanted.isEmpty()) {
+      then.accept(Optional.of(List.of()));
+    } else if (!canRun.getAsBoolean()) {
+      then.accept(Optional.empty());
+    } else {
+      refresh(
+          isWanted,
+          isComplete ->
+              then.accept(
+                  Optional.of(wanted.stream().flatMap(each -> each.faults().stream()).toList())
+                      .filter(faults -> isComplete && canRun.getAsBoolean())));
+    }
+  }
+
+  /**
    * Records an operator's test of a device. If it has passed, the device is examined again.
    *
    * @param failure null if the test has passed

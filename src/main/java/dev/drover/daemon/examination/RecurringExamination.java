@@ -1,5 +1,6 @@
 package dev.drover.daemon.examination;
 
+import dev.drover.model.status.NoticeKind;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.format.PrintableText;
 import dev.drover.model.config.CheckConfig;
@@ -32,6 +33,13 @@ final class RecurringExamination {
 
   private static final Duration MAX_DEVICE_INTERVAL = Duration.ofMinutes(30);
   private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
+
+
+  /** An outage often ends by itself, and must then leave the status soon. */
+  private static final Duration OUTAGE_INTERVAL = Duration.ofSeconds(3);
+
+  /** So does an obstacle to a switchover, for whose end an operator may wait. */
+  private static final Duration OBSTACLE_INTERVAL = Duration.ofSeconds(15);
 
   private static final int DEFAULT_FAILURES = 2;
   private static final int MAX_ATTEMPTS = 3;
@@ -160,6 +168,11 @@ final class RecurringExamination {
           now());
     }
     vainAttempts = 0;
+    if (faults().stream().anyMatch(fault -> fault.is(NoticeKind.OUTAGE))) {
+      repeatWithin(OUTAGE_INTERVAL);
+    } else if (faults().stream().anyMatch(fault -> fault.is(NoticeKind.SWITCHOVER_OBSTACLE))) {
+      repeatWithin(OBSTACLE_INTERVAL);
+    }
     if (damper.awaitsConfirmation()) {
       repeatWithin(asksDevice() ? DEVICE_CONFIRMATION_DELAY : CONFIRMATION_DELAY);
       return;
@@ -193,19 +206,16 @@ final class RecurringExamination {
                     subject(),
                     toLine(mask.apply(defect.reason())),
                     defect.notice() || affectsOnlyStatus,
-                    providers.findFor(examination, defect)))
+                    providers.findFor(examination, defect), defect.noticeKind()))
         .distinct()
-        // The limit must not drop a real fault for one that a disk would remove.
-        .sorted(Comparator.comparing(ExaminationFault::provider))
+        // The limit must not drop a real fault for one that a disk would remove, or for a notice.
+        .sorted(Comparator.comparing(ExaminationFault::provider).thenComparing(fault -> fault.is(NoticeKind.PLAIN)))
         .limit(MAX_FAULTS)
         .toList();
   }
 
   private static String toLine(String text) {
-    String line = PrintableText.inLine(text.strip().replaceAll("\\s+", " "));
-    return line.codePointCount(0, line.length()) <= MAX_TEXT_LENGTH
-        ? line
-        : line.substring(0, line.offsetByCodePoints(0, MAX_TEXT_LENGTH)) + "…";
+    return PrintableText.inShortLine(text, MAX_TEXT_LENGTH);
   }
 
   private void repeatWithin(Duration time) {

@@ -240,7 +240,7 @@ public final class SwitchoverPlanner {
     Forecast prediction = forecast.expected();
     List<String> outages = prediction.outages().stream().map(Outage::describe).toList();
     Optional<String> obstacle =
-        findObstacle(service, target, overrides, prediction)
+        findReportedObstacle(prediction).or(() -> findObstacle(service, target, overrides, prediction))
             .or(() -> findFailedExamination(target, prediction));
     if (obstacle.isPresent()) {
       return new Rejected(obstacle.get());
@@ -288,6 +288,13 @@ public final class SwitchoverPlanner {
             each ->
                 "%s has failed on %s since its last cleanup, and may fail there again"
                     .formatted(each.getKey(), record.target()));
+  }
+
+  private static Optional<String> findReportedObstacle(Forecast prediction) {
+    return prediction
+        .ignoredSwitchoverObstacles()
+        .findFirst()
+        .map(fault -> fault.describe() + "\nhint: remove that cause or wait until it has ended, and run the command again");
   }
 
   /** This includes the services that would move along. */

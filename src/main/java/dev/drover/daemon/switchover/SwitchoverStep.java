@@ -1,5 +1,8 @@
 package dev.drover.daemon.switchover;
 
+import dev.drover.protocol.SwitchoverProgress.Stage;
+import dev.drover.model.status.ExaminationFault;
+import dev.drover.protocol.SwitchoverId;
 import dev.drover.protocol.SwitchoverProgress;
 import dev.drover.protocol.SwitchoverProgress.Phase;
 import dev.drover.state.ConfigurationOverride;
@@ -25,6 +28,21 @@ public record SwitchoverStep(
             ? new SwitchoverProgress(progress.stage(), progress.text(), Phase.FINISHED)
             : progress,
         List.of());
+  }
+
+  /** Returns the step that prolongs the watch until the agents say that the service serves. */
+  public static SwitchoverStep awaitingService(SwitchoverId id) {
+    String text = "%s has moved to %s, and is watched until it serves".formatted(id.resource(), id.node());
+    return new SwitchoverStep(new SwitchoverProgress(Stage.MOVING, text, Phase.WATCHING), List.of(), true);
+  }
+
+  /** Returns the end of a switchover after which an agent keeps reporting an outage. */
+  public static SwitchoverStep withoutService(SwitchoverId id, ExaminationFault outage) {
+    return of(
+        SwitchoverJudge.failed(
+            id,
+            "the service has moved, and stays there, but %s does not serve: %s%nhint: remove that cause; see `drover status`"
+                .formatted(outage.subject().resource(), outage.reason())));
   }
 
   /** Returns the changes that this step makes to the present overrides of its switchover. */

@@ -1,5 +1,6 @@
 package dev.drover.executor.local;
 
+import dev.drover.model.status.NoticeKind;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.Examiner;
@@ -48,9 +49,6 @@ import org.jspecify.annotations.Nullable;
 /** Runs examinations on threads and processes of their own, so that no operation waits for one. */
 public final class LocalExaminer implements Examiner, AutoCloseable {
   private static final int MAX_PROGRAMS = 8;
-
-  /** Begins a line of an agent's output that an operator should see. */
-  private static final String NOTICE_PREFIX = "drover-notice:";
 
   private final Path ocfRoot;
   private final @Nullable PacemakerToolCheck toolCheck;
@@ -182,12 +180,12 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
               false));
     }
     Secrets secrets = Secrets.of(secretFiles.parameters());
-    answer
-        .output()
-        .lines()
-        .filter(line -> line.startsWith(NOTICE_PREFIX))
-        .map(line -> secrets.maskText(line.substring(NOTICE_PREFIX.length())))
-        .forEach(notice -> defects.add(new Defect(notice, List.of(), true)));
+    for (NoticeKind kind : NoticeKind.values()) {
+      answer.output().lines()
+          .filter(line -> line.startsWith(kind.prefix()))
+          .map(line -> secrets.maskText(line.substring(kind.prefix().length())))
+          .forEach(text -> defects.add(Defect.ofNotice(kind, text)));
+    }
     return ExaminationResult.of(defects);
   }
 

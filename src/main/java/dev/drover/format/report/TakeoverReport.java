@@ -1,5 +1,6 @@
 package dev.drover.format.report;
 
+import dev.drover.model.plan.JudgedExaminations;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.problem.Remedy;
 import dev.drover.model.problem.RemedyKind;
@@ -25,7 +26,7 @@ final class TakeoverReport {
   private TakeoverReport() {}
 
   /** Returns a paragraph for each node and time, beginning with the nodes that are untried. */
-  static String of(ClusterReadiness readiness) {
+  static String of(ClusterReadiness readiness, JudgedExaminations examinations) {
     Map<TakeoverRecord, List<ServiceReadiness>> groups = new LinkedHashMap<>();
     readiness.services().stream()
         .filter(service -> service.takeover() != null && !service.isAtRisk())
@@ -34,7 +35,7 @@ final class TakeoverReport {
             service ->
                 groups.computeIfAbsent(keyOf(service), first -> new ArrayList<>()).add(service));
     // An operator must first repair what keeps the cluster from being ready.
-    boolean mayAdvise = readiness.verdict() != ClusterReadiness.Verdict.NOT_READY;
+    boolean mayAdvise = readiness.verdict() != ClusterReadiness.Verdict.NOT_READY && examinations.reportsOnServing().findAny().isEmpty();
     StringBuilder text = new StringBuilder();
     groups.values().stream()
         .limit(MAX_PARAGRAPHS)

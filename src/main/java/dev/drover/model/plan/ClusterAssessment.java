@@ -1,5 +1,6 @@
 package dev.drover.model.plan;
 
+import dev.drover.model.Role;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.RemedyKind;
@@ -45,7 +46,18 @@ public record ClusterAssessment(
   /** Returns this assessment with other failed examinations. */
   public ClusterAssessment withExaminations(JudgedExaminations judged) {
     return new ClusterAssessment(
-        quorate, management, nodes, resources, nodeProblems, pacemakerConflicts, judged);
+        quorate, management, nodes, resources, nodeProblems, pacemakerConflicts, judged.withReportsOnlyOf(this::serves));
+  }
+
+  /** Whether a primitive is promoted on a node, or is active there if it has no such role. */
+  private boolean serves(String primitive, String node) {
+    return resources.stream()
+        .anyMatch(
+            root ->
+                root.primitives()
+                    .filter(each -> each.baseName().equals(primitive) && !each.failed())
+                    .map(each -> each.roles().getOrDefault(node, Role.STOPPED))
+                    .anyMatch(role -> root.promotable() ? role == Role.PROMOTED : role.isActive()));
   }
 
   /** Returns this assessment with other problems of nodes. */

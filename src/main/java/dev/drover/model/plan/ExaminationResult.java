@@ -1,5 +1,7 @@
 package dev.drover.model.plan;
 
+import org.jspecify.annotations.Nullable;
+import dev.drover.model.status.NoticeKind;
 import java.util.List;
 
 /**
@@ -17,9 +19,19 @@ public record ExaminationResult(List<Defect> defects, String assumption, boolean
    *
    * @param lacksInterface whether the node has no network interface for an address
    * @param notice whether an operator only has to know of it
+   * @param noticeKind what an agent means by its notice; null for a plain one
    */
   public record Defect(
-      String reason, List<MissingFile> missingFiles, boolean lacksInterface, boolean notice) {
+      String reason, List<MissingFile> missingFiles, boolean lacksInterface, boolean notice, @Nullable NoticeKind noticeKind) {
+    /** Creates a defect that is no special kind of notice. */
+    public Defect(String reason, List<MissingFile> missingFiles, boolean lacksInterface, boolean notice) {
+      this(reason, missingFiles, lacksInterface, notice, null);
+    }
+
+    public static Defect ofNotice(NoticeKind kind, String text) {
+      return new Defect(text, List.of(), false, true, kind == NoticeKind.PLAIN ? null : kind);
+    }
+
     /** Creates a defect that concerns no network interface. */
     public Defect(String reason, List<MissingFile> missingFiles, boolean notice) {
       this(reason, missingFiles, false, notice);

@@ -1,5 +1,7 @@
 package dev.drover.model.plan;
 
+import java.util.function.BiPredicate;
+import dev.drover.model.status.NoticeKind;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.fact.ExaminationKind;
 import dev.drover.model.problem.ProblemId;
@@ -38,6 +40,12 @@ public record JudgedExaminations(List<JudgedFault> faults) {
     public ClusterProblem toProblem() {
       String cause = describe();
       String resource = subject().resource();
+      if (fault.is(NoticeKind.OUTAGE)) {
+        return ClusterProblem.error(ProblemId.RESOURCE_NOT_SERVING, resource, cause, RemedyKind.REMOVE_CAUSE.of(resource));
+      }
+      if (fault.is(NoticeKind.SWITCHOVER_OBSTACLE)) {
+        return ClusterProblem.warning(ProblemId.SWITCHOVER_OBSTACLE, resource, cause, RemedyKind.REMOVE_SWITCHOVER_OBSTACLE.of());
+      }
       if (fault.isNotice()) {
         return ClusterProblem.warning(ProblemId.EXAMINATION_NOTICE, resource, cause, Remedy.NONE);
       }
@@ -52,6 +60,12 @@ public record JudgedExaminations(List<JudgedFault> faults) {
     /** Describes the fault in a sentence without a full stop. */
     public String describe() {
       ExaminationSubject subject = subject();
+      if (fault.is(NoticeKind.OUTAGE)) {
+        return "%s runs on %s, but does not serve: %s".formatted(subject.resource(), node, fault.describe());
+      }
+      if (fault.is(NoticeKind.SWITCHOVER_OBSTACLE)) {
+        return "%s on %s is not ready for a switchover: %s".formatted(subject.resource(), node, fault.describe());
+      }
       if (fault.isNotice()) {
         return "%s on %s needs attention: %s".formatted(subject.resource(), node, fault.describe());
       }
@@ -81,5 +95,27 @@ public record JudgedExaminations(List<JudgedFault> faults) {
   /** Returns the faults on a node that count against readiness. */
   public Stream<JudgedFault> obstaclesOn(String node) {
     return faults.stream().filter(each -> each.isObstacle && each.node.equals(node));
+  }
+
+  /** Returns the outages and the obstacles to a switchover that the serving instances report. */
+  public Stream<JudgedFault> reportsOnServing() {
+    return faults.stream().filter(each -> each.isProblem && each.fault.concernsServing());
+  }
+
+  /**
+   * Returns the faults with no such report as a problem whose instance does not serve. An
+   * examination may be older than a demotion.
+   *
+   * @param serves tests the names of a primitive and a node
+   */
+  JudgedExaminations withReportsOnlyOf(BiPredicate<String, String> serves) {
+    return new JudgedExaminations(
+        faults.stream()
+            .map(
+                each ->
+                    each.fault.concernsServing() && !serves.test(each.subject().resource(), each.node)
+                        ? new JudgedFault(each.node, each.fault, false, false, each.excuse)
+                        : each)
+            .toList());
   }
 }

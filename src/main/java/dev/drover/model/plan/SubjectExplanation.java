@@ -74,6 +74,12 @@ public record SubjectExplanation(
         history);
   }
 
+  /** Returns a copy with further sentences after the answer, and with other advice. */
+  public SubjectExplanation followedBy(String more, List<Remedy> newAdvice) {
+    return new SubjectExplanation(
+        subject, sentence + " " + more, detail, goal, changes, proof, newAdvice, nodes, causes, parts, scoreRules, history);
+  }
+
   /** Lists what changes can achieve for the subject. */
   public enum Effect {
     RUN,

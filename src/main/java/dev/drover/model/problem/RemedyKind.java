@@ -239,6 +239,9 @@ public enum RemedyKind {
   REPAIR_EXAMINED(
       "repair that on %1$s; the next examination notices the repair",
       "drover cluster wait --ready 30s"),
+  REMOVE_SWITCHOVER_OBSTACLE(
+      "remove that cause, or wait until it has ended; it does not prevent a failover",
+      "drover cluster wait --ready 30s"),
   REPAIR_EXAMINED_DEVICE(
       "repair the device or the way to it, or correct its password and other settings, and then test it",
       "drover stonith test %1$s"),

@@ -1,5 +1,6 @@
 package dev.drover.simulator.forecast;
 
+import dev.drover.model.status.NoticeKind;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.model.Role;
@@ -246,6 +247,28 @@ public final class Forecast {
             each ->
                 each.subject().kind().concernsService()
                     && activates(each.subject().resource(), node));
+  }
+
+  /** Returns the obstacles to a switchover whose instances leave their role to another node. */
+  public Stream<JudgedFault> ignoredSwitchoverObstacles() {
+    return rounds.stream()
+        .limit(1)
+        .flatMap(round -> round.decision().assessment().examinations().reportsOnServing())
+        .filter(each -> each.fault().is(NoticeKind.SWITCHOVER_OBSTACLE))
+        .filter(each -> !fencedNodes().contains(each.node()))
+        .filter(each -> handsOver(each.subject().resource(), each.node()));
+  }
+
+  private boolean handsOver(String primitive, String node) {
+    Role former =
+        rounds.get(0).decision().assessment().primitivesNamed(primitive).stream()
+            .flatMap(each -> Stream.ofNullable(each.roles().get(node)))
+            .max(Comparator.naturalOrder())
+            .orElse(Role.STOPPED);
+    Map<String, Role> after = roles().getOrDefault(primitive, Map.of());
+    return after.get(node) != former
+        && after.keySet().stream()
+            .anyMatch(other -> after.get(other) == former && activates(primitive, other));
   }
 
   /** Whether a primitive is started on a node. */

@@ -34,7 +34,9 @@ public final class OutageFinder {
         effect.nodes().stream()
             .flatMap(node -> forecast.findObstacleOn(node, service).stream())
             .findFirst()
-            .ifPresent(obstacle -> outages.add(new Outage(service.id(), obstacle.cause(), true)));
+            .map(obstacle -> new Outage(service.id(), obstacle.cause(), true))
+            .or(() -> findSwitchoverObstacle(service, forecast))
+            .ifPresent(outages::add);
       }
     }
     // These are removed, or belong to a service that did not run as a whole.
@@ -43,6 +45,14 @@ public final class OutageFinder {
       outages.add(new Outage(primitive, explainStop(primitive, forecast)));
     }
     return outages;
+  }
+
+  private static Optional<Outage> findSwitchoverObstacle(ResourceConfig service, Forecast forecast) {
+    return forecast
+        .ignoredSwitchoverObstacles()
+        .filter(each -> service.selfAndDescendants().anyMatch(part -> part.id().equals(each.subject().resource())))
+        .findFirst()
+        .map(obstacle -> new Outage(service.id(), obstacle.describe(), true, true));
   }
 
   private static String explainStop(String primitive, Forecast forecast) {

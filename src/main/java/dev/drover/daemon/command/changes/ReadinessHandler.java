@@ -1,5 +1,8 @@
 package dev.drover.daemon.command.changes;
 
+import dev.drover.format.report.ProblemReport;
+import dev.drover.model.plan.JudgedExaminations.JudgedFault;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.StoredConfiguration;
@@ -63,11 +66,14 @@ public final class ReadinessHandler {
     ClusterReadiness readiness =
         Objects.requireNonNullElse(
             monitor.current(), ClusterReadiness.unknown(ClusterReadiness.Limitation.OUTDATED));
-    boolean isReady = readiness.verdict() == ClusterReadiness.Verdict.READY;
+    // These prevent no failover, but whoever waits for readiness is about to plan a change.
+    List<ClusterProblem> reports =
+        request.leader().clusterController().judgedExaminations().reportsOnServing().map(JudgedFault::toProblem).toList();
+    boolean isReady = readiness.verdict() == ClusterReadiness.Verdict.READY && reports.isEmpty();
     request.respond(
         CommandResponse.of(
             isReady ? CommandResponse.OK : CommandResponse.REJECTED,
-            ReadinessReport.of(readiness)));
+(reports.isEmpty() ? "" : ProblemReport.of(reports)) + ReadinessReport.of(readiness)));
   }
 
   public void predictOutages(PredictOutages command, LeaderCommandContext request) {
@@ -139,13 +145,13 @@ public final class ReadinessHandler {
     outages.forEach(
         each ->
             servicesByCause
-                .computeIfAbsent(each.cause(), first -> new ArrayList<>())
+                .computeIfAbsent(each.predicate(), first -> new ArrayList<>())
                 .add(each.service()));
     return servicesByCause.entrySet().stream()
         .limit(MAX_CAUSES)
         .map(
             cause ->
-                "%s would be down afterwards: %s"
+                "%s %s"
                     .formatted(ReadinessReport.join(cause.getValue()), cause.getKey()))
         .collect(Collectors.joining("\n"));
   }

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.changes;
 
+import dev.drover.daemon.examination.ExaminationCoordinator;
 import dev.drover.controller.ClusterController;
 import dev.drover.controller.EventLine;
 import dev.drover.daemon.command.LeaderCommandContext;
@@ -52,6 +53,10 @@ public final class SwitchoverFinisher {
   private final QueryThread thread;
   private final DiagnosisWithFallback diagnosis;
   private final EndpointSurvey endpoints;
+  private final ExaminationCoordinator examinations;
+
+  /** The questions to the agents of the services that are being watched. */
+  private final Map<SwitchoverId, OutageWatch> outageWatches = new HashMap<>();
 
   /** The requests to the services that are being watched. */
   private final Map<SwitchoverId, EndpointWatch> endpointWatches = new HashMap<>();
@@ -70,7 +75,8 @@ public final class SwitchoverFinisher {
       StoredConfiguration stored,
       ClusterRules rules,
       LeadershipManager leadership,
-      EndpointSurvey endpoints) {
+      EndpointSurvey endpoints, ExaminationCoordinator examinations) {
+ this.examinations = examinations;
     this.endpoints = endpoints;
     this.context = context;
     this.stored = stored;
@@ -85,6 +91,7 @@ public final class SwitchoverFinisher {
     List<SwitchoverId> running = SwitchoverId.findAll(stored.snapshot().overrides());
     ActiveLeader leader = leadership.activeLeader();
     endpointWatches.keySet().retainAll(running);
+    outageWatches.keySet().retainAll(running);
     if (running.isEmpty()
         || leader == null
         || leader.clusterController().executionPolicy().isEmpty()) {
@@ -94,6 +101,7 @@ public final class SwitchoverFinisher {
       // A new leader has not seen the service meanwhile, so its watch begins anew.
       running.forEach(verdicts::remove);
       endpointWatches.clear();
+      outageWatches.clear();
       judgedBy = new WeakReference<>(leader);
     }
     List<ConfigurationOverride> locations = stored.locationOverrides();
@@ -106,7 +114,7 @@ public final class SwitchoverFinisher {
         List<EndpointAnswer> answers = askEndpoints(id, locations);
         thread.compute(
             () -> supervisor.advance(id, last.progress(), age, answers),
-            step -> follow(leader, id, locations, step),
+            step -> follow(leader, id, locations, withOutages(id, locations, step)),
             failure -> {
               pending.remove(id);
               context
@@ -131,6 +139,20 @@ public final class SwitchoverFinisher {
     }
     watch.ask(record, configuration);
     return watch.answers(record, configuration);
+  }
+
+  /** Asks the agents once the service is up, and holds a success back until they say that it serves. */
+  private SwitchoverStep withOutages(SwitchoverId id, List<ConfigurationOverride> locations, SwitchoverStep step) {
+    SwitchoverRecord record = id.selectOverrides(locations).get(0).switchoverRecord();
+    boolean isSuccess = step.progress().stage() == Stage.COMPLETED;
+    if (record == null || !(step.isServing() || isSuccess)) {
+      outageWatches.remove(id);
+      return step;
+    }
+    OutageWatch watch =
+        outageWatches.computeIfAbsent(id, first -> new OutageWatch(examinations, context.monotonicClock(), record));
+    watch.ask();
+    return isSuccess ? watch.confirm(id, step, context.currentTimeMillis() >= id.endsAt()) : step;
   }
 
   private EndpointWatch newEndpointWatch() {

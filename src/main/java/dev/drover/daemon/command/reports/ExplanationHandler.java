@@ -1,5 +1,8 @@
 package dev.drover.daemon.command.reports;
 
+import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.SubjectExplanation;
+import dev.drover.daemon.diagnosis.InstanceProgress;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.LeaderCommandContext;
@@ -70,18 +73,20 @@ public final class ExplanationHandler {
     TransitionPlanner planner = rules.plannerForReports();
     Instant now = context.clock().instant();
     queryThread.answer(
-        () -> explain(command, planner.plan(state, now).decision(), snapshot, fencingErrors),
+        () -> explain(command, state, planner.plan(state, now).decision(), snapshot, fencingErrors),
         respond);
   }
 
   private static CommandResponse explain(
       ExplainSubject command,
+      ClusterState state,
       Decision decision,
       ClusterStateSnapshot snapshot,
       Map<String, String> fencingErrors) {
     DecisionExplanation answers = decision.explanation().withFencingErrors(fencingErrors);
     return (command.form() == ReportForm.JSON ? answers : answers.inPlainWords(null, List.of()))
         .explainWithProof(command.subject())
+.map(explanation -> withProgress(explanation, state, decision.assessment()))
         .map(
             explanation ->
                 CommandResponse.ok(
@@ -96,6 +101,21 @@ public final class ExplanationHandler {
                 CommandResponse.invalid(
                     SubjectExplanationReport.unknownSubject(
                         command.subject(), decision.assessment())));
+  }
+
+  private static SubjectExplanation withProgress(SubjectExplanation explanation, ClusterState state, ClusterAssessment assessment) {
+    List<InstanceProgress> progress =
+        InstanceProgress.findAll(state, assessment).stream()
+            .filter(each -> each.concerns(explanation.subject(), assessment))
+            .toList();
+    if (progress.isEmpty()) {
+      return explanation;
+    }
+    return explanation.followedBy(
+        progress.stream().map(each -> each.describe() + ".").collect(Collectors.joining(" ")),
+        explanation.advice().stream()
+            .filter(remedy -> progress.stream().noneMatch(each -> each.replaces(remedy)))
+            .toList());
   }
 
   private static String describeRuleWarnings(ExplainSubject command, Decision decision) {

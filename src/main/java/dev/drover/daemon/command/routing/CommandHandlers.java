@@ -135,7 +135,7 @@ final class CommandHandlers {
     readiness = new ReadinessHandler(context, dependencies.readiness(), stored, outageThread);
     EndpointSurvey endpoints = new EndpointSurvey(survey, context.node());
     SwitchoverFinisher finisher =
-        new SwitchoverFinisher(context, stored, rules, leadership, endpoints);
+        new SwitchoverFinisher(context, stored, rules, leadership, endpoints, dependencies.examinations());
     switchovers =
         new SwitchoverHandler(
             context, dependencies.readiness().reader(), stored, outageThread, finisher, endpoints);
