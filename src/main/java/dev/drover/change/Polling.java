@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /** Waits between the questions that a command repeats. */
 public final class Polling {
-  private static final Duration INTERVAL = Duration.ofMillis(500);
+  static final Duration INTERVAL = Duration.ofMillis(500);
 
   public static final Timer REAL_TIME =
       new Timer() {

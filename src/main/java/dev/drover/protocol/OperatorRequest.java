@@ -42,7 +42,8 @@ public sealed interface OperatorRequest {
   default boolean changesCluster() {
     return this instanceof Change
         || (this instanceof ChangeLocation move && !move.isSimulation())
-        || (this instanceof BeginSwitchover switchover && !switchover.isSimulation());
+        || (this instanceof BeginSwitchover switchover && !switchover.isSimulation())
+ || (this instanceof BeginRestart restart && !restart.isSimulation());
   }
 
   /** Marks the requests that are never only questions. */
@@ -550,6 +551,44 @@ public sealed interface OperatorRequest {
           arguments.has("safe"),
           arguments.has("simulate"),
           arguments.has("watch") ? Duration.ofMillis(arguments.requireNumber("watch")) : null);
+    }
+  }
+
+  /**
+   * Begins the rolling restart of a promotable clone, which the leader also ends. The response is a
+   * {@link RestartProgress}. A simulation runs the examinations, and responds with a preview, or
+   * without one if all instances have to stop together.
+   *
+   * @param timeout the time for each stop, and for each return of an instance
+   * @param isForced whether to begin although an instance is not expected to start again
+   */
+  record BeginRestart(String resource, Duration timeout, boolean isForced, boolean isSimulation) implements OperatorRequest {
+    public static final String VERB = "restart";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(
+          VERB,
+          NONE.with("resource", resource).with("timeout", timeout.toMillis()).withFlag("force", isForced).withFlag("simulate", isSimulation));
+    }
+
+    public static BeginRestart read(CommandArguments arguments) {
+      return new BeginRestart(
+          arguments.require("resource"), Duration.ofMillis(arguments.requireNumber("timeout")), arguments.has("force"), arguments.has("simulate"));
+    }
+  }
+
+  /** Asks how far a rolling restart has come. The response is a {@link RestartProgress}. */
+  record ShowRestart(long id) implements OperatorRequest {
+    public static final String VERB = "restart-show";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(VERB, NONE.with("id", id));
+    }
+
+    public static ShowRestart read(CommandArguments arguments) {
+      return new ShowRestart(arguments.requireNumber("id"));
     }
   }
 

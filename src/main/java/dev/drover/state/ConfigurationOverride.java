@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  *     there is such a member.
  * @param switchoverRecord the state of that switchover. Members before protocol version 6 ignore
  *     it, and end the switchover when the service has arrived.
+ * @param restartRecord the state of a rolling restart. Members before protocol version 7 ignore it.
  */
 public record ConfigurationOverride(
     Kind kind,
@@ -48,7 +49,8 @@ public record ConfigurationOverride(
     @Nullable Long endsAt,
     @Nullable Role role,
     @Nullable Boolean switchover,
-    @Nullable SwitchoverRecord switchoverRecord) {
+    @Nullable SwitchoverRecord switchoverRecord,
+ @Nullable RestartRecord restartRecord) {
   /**
    * Begins the name of a node attribute or resource option that sets a capacity. Members of older
    * releases take it for an ordinary one, which no rule reads.
@@ -75,6 +77,12 @@ public record ConfigurationOverride(
     this(kind, target, name, value, changedAt, endsAt, role, switchover, null);
   }
 
+  /** Creates an override without the record of a restart. */
+  public ConfigurationOverride(Kind kind, String target, String name, @Nullable String value, @Nullable Long changedAt,
+      @Nullable Long endsAt, @Nullable Role role, @Nullable Boolean switchover, @Nullable SwitchoverRecord switchoverRecord) {
+    this(kind, target, name, value, changedAt, endsAt, role, switchover, switchoverRecord, null);
+  }
+
   /** The kind of setting that is overridden. */
   public enum Kind {
     /** A permanent node attribute, such as {@code standby}. */
@@ -96,7 +104,7 @@ public record ConfigurationOverride(
   /** Returns the override with the time at which it was made. */
   ConfigurationOverride withChangeTime(long time) {
     return new ConfigurationOverride(
-        kind, target, name, value, time, endsAt, role, switchover, switchoverRecord);
+        kind, target, name, value, time, endsAt, role, switchover, switchoverRecord, restartRecord);
   }
 
   public ConfigurationOverride withTarget(String other) {
@@ -144,6 +152,11 @@ public record ConfigurationOverride(
     return Boolean.TRUE.equals(switchover);
   }
 
+  /** Whether this stands for a rolling restart, or for its end. */
+  public boolean isRestart() {
+    return kind == Kind.LOCATION && name.equals(RestartRecord.NAME);
+  }
+
   /** Returns a removal that removes no override which replaces this one meanwhile. */
   public ConfigurationOverride exactRemoval() {
     return new ConfigurationOverride(kind, target, name, null, null, endsAt, null, switchover);
@@ -160,7 +173,7 @@ public record ConfigurationOverride(
     SwitchoverRecord record = switchoverRecord == null ? null : switchoverRecord.withoutSecret();
     return isPublic
         ? new ConfigurationOverride(
-            kind, target, name, value, null, endsAt, role, switchover, record)
+            kind, target, name, value, null, endsAt, role, switchover, record, restartRecord)
         : removal();
   }
 
@@ -193,7 +206,7 @@ public record ConfigurationOverride(
             ? value
             : Secrets.maskValue(name, value);
     return new ConfigurationOverride(
-            kind, target, name, shown, changedAt, endsAt, role, switchover, switchoverRecord)
+            kind, target, name, shown, changedAt, endsAt, role, switchover, switchoverRecord, restartRecord)
         .describeWithSecrets();
   }
 
@@ -209,6 +222,11 @@ public record ConfigurationOverride(
       return value == null
           ? option + " is no longer overridden"
           : "%s is `%s`".formatted(option, toSingleLine(value));
+    }
+    if (isRestart()) {
+      return restartRecord == null
+          ? subject + " is no longer being restarted"
+          : restartRecord.describe(subject) + " for its restart";
     }
     if (value == null) {
       return "%s is no longer moved to or banned from %s%s"
@@ -314,7 +332,9 @@ public record ConfigurationOverride(
           .filter(override -> override.kind() == ConfigurationOverride.Kind.LOCATION)
           .forEach(
               override -> {
-                if (!override.onlyMarksWatch()) {
+                if (override.restartRecord() != null) {
+                  locations.addAll(override.restartRecord().toBans(override.target()));
+                } else if (!override.onlyMarksWatch()) {
                   locations.add(location(override, file));
                 }
                 locations.addAll(SwitchoverLocations.accompanying(override));

@@ -1,5 +1,8 @@
 package dev.drover.cli.configuration;
 
+import java.util.Objects;
+import dev.drover.cli.common.Diagnostics;
+import dev.drover.change.RollingRestart;
 import dev.drover.change.AgentCatalogue;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.ClusterWait;
@@ -292,10 +295,27 @@ public final class ChangeOptions {
       throw new UsageException(
           "`restart` needs a running cluster, and cannot be used with `--file`");
     }
-    Duration timeout = wait.timeout();
+    Duration timeout = Objects.requireNonNullElse(wait.timeout(), WaitOption.DEFAULT);
     try (ClusterStore store = source.openCluster(isForced)) {
-      return new ResourceRestart(resource)
-          .run(store, mode(true), timeout == null ? WaitOption.DEFAULT : timeout, printer());
+      Result rolled =
+          new RollingRestart(store, resource, timeout)
+              .run(mode(true), this::printProgress, this::printWarning)
+              .orElse(null);
+      return rolled == null
+          ? new ResourceRestart(resource).run(store, mode(true), timeout, printer())
+          : report(store, rolled, timeout);
     }
+  }
+
+  private void printProgress(String line) {
+    if (!source.isJson()) {
+      spec.commandLine().getOut().println(line);
+      spec.commandLine().getOut().flush();
+    }
+  }
+
+  private void printWarning(String text) {
+    Diagnostics.warning(spec.commandLine().getErr(), text);
+    spec.commandLine().getErr().flush();
   }
 }

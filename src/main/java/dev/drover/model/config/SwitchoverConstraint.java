@@ -2,14 +2,17 @@ package dev.drover.model.config;
 
 import java.util.stream.Stream;
 
-/** Lists the location constraints that a switchover adds beside the move that was requested. */
+/** Lists the location constraints that a switchover adds beside the move that was requested, and those of a rolling restart. */
 public enum SwitchoverConstraint {
   /** Lets a service that fails on the target prefer its former node to a third one. */
   WAY_BACK("back"),
   /** Moves or bans a service in order to return it. */
   RETURN("return"),
   /** Has the score 0, and tells the rules to which node the role of a database is switched. */
-  NEW_PRIMARY("primary");
+  NEW_PRIMARY("primary"),
+
+  /** Stops one instance of a clone, or keeps the others where they are meanwhile. */
+  RESTART("restart");
 
   private final String prefix;
 

@@ -112,6 +112,8 @@ final class ScoreReader {
     if (location.isPresent()) {
       if (SwitchoverConstraint.RETURN.matches(location.get().id())) {
         origin = Origin.FAILED_SWITCHOVER;
+      } else if (SwitchoverConstraint.RESTART.matches(location.get().id())) {
+        origin = Origin.BAN_COMMAND;
       } else if (SwitchoverConstraint.anyMatches(location.get().id())) {
         origin = Origin.SWITCHOVER;
       } else if (location.get().isMadeByCommand()) {

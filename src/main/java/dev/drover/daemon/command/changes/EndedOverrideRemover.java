@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Removes overrides that have expired or whose switchover is over, while this member leads. The end
+ * Removes overrides that have expired or whose switchover or restart is over, while this member leads. The end
  * is in the replicated state, so that the next leader also knows it. On the event loop only.
  */
 public final class EndedOverrideRemover {
@@ -30,17 +30,19 @@ public final class EndedOverrideRemover {
   private final StoredConfiguration stored;
   private final BooleanSupplier isLeader;
   private final SwitchoverFinisher switchovers;
+  private final RestartFinisher restarts;
   private boolean isRemoving;
 
   public EndedOverrideRemover(
       NodeContext context,
       StoredConfiguration stored,
       BooleanSupplier isLeader,
-      SwitchoverFinisher switchovers) {
+      SwitchoverFinisher switchovers, RestartFinisher restarts) {
     this.context = context;
     this.stored = stored;
     this.isLeader = isLeader;
     this.switchovers = switchovers;
+    this.restarts = restarts;
   }
 
   /** Checks regularly from now on. */
@@ -53,6 +55,7 @@ public final class EndedOverrideRemover {
       return;
     }
     switchovers.check();
+    restarts.check();
     Instant now = context.clock().instant();
     List<ConfigurationOverride> overrides = stored.snapshot().overrides();
     Stream<ConfigurationOverride> expired =

@@ -174,6 +174,11 @@ public final class SwitchoverFinisher {
     }
   }
 
+  /** Returns the thread on which steps are judged. */
+  QueryThread thread() {
+    return thread;
+  }
+
   /** Whether this member has led without a break since it became that leader. */
   boolean isLeading(ActiveLeader leader) {
     return leadership.activeLeader() == leader;

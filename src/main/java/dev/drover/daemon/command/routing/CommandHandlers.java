@@ -1,5 +1,7 @@
 package dev.drover.daemon.command.routing;
 
+import dev.drover.daemon.command.changes.RestartFinisher;
+import dev.drover.daemon.command.changes.RestartHandler;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.LogEntryAppender;
@@ -88,6 +90,7 @@ final class CommandHandlers {
   final VerificationHandler verification;
   final LocationCommandHandler locations;
   final SwitchoverHandler switchovers;
+  final RestartHandler restarts;
   final RulesUpdateHandler rulesUpdate;
   final CleanupHandler cleanup;
   final CheckTrialHandler checkTrials;
@@ -139,6 +142,8 @@ final class CommandHandlers {
     switchovers =
         new SwitchoverHandler(
             context, dependencies.readiness().reader(), stored, outageThread, finisher, endpoints);
+    RestartFinisher restartFinisher = new RestartFinisher(context, stored, leadership, finisher);
+    restarts = new RestartHandler(context, dependencies.readiness().reader(), stored, outageThread, finisher, restartFinisher);
     migration = new MigrationHandler(dependencies, survey, stored, forecasts);
     exporter = new StateExporter(replicatedState, rules, queryThread);
     PrivateParameterSurvey privateParameters = new PrivateParameterSurvey(survey);
@@ -197,7 +202,7 @@ final class CommandHandlers {
             replicatedState,
             reachableNodes);
     agentCatalogue = new AgentCatalogueHandler(survey);
-    new EndedOverrideRemover(context, stored, () -> leadership.activeLeader() != null, finisher)
+    new EndedOverrideRemover(context, stored, () -> leadership.activeLeader() != null, finisher, restartFinisher)
         .start();
   }
 

@@ -1,5 +1,7 @@
 package dev.drover.daemon.command.routing;
 
+import dev.drover.protocol.OperatorRequest.ShowRestart;
+import dev.drover.protocol.OperatorRequest.BeginRestart;
 import dev.drover.daemon.command.LeaderHandler;
 import dev.drover.daemon.command.RequiredRoles;
 import dev.drover.daemon.command.agents.AgentToolHandler;
@@ -163,6 +165,8 @@ final class CommandTable {
         BeginSwitchover::read,
         all -> all.examinations.beforeMove(all.switchovers::begin));
     onLeader(ShowSwitchover.VERB, OPERATE, ShowSwitchover::read, all -> all.switchovers::show);
+    onLeader(BeginRestart.VERB, OPERATE, BeginRestart::read, all -> all.examinations.beforeRestart(all.restarts::begin));
+    onLeader(ShowRestart.VERB, OPERATE, ShowRestart::read, all -> all.restarts::show);
     onLeader(RunChecks.class, OPERATE, all -> all.checkTrials::runConfigured);
     // The file can contain any command, and name any secret file.
     onLeader(TryChangedChecks.class, ADMINISTER, all -> all.checkTrials::tryChanged);

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.surveys;
 
+import dev.drover.protocol.OperatorRequest.BeginRestart;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.LeaderHandler;
@@ -54,6 +55,17 @@ public final class ExaminationHandler {
         handler.handle(prediction, request);
       } else {
         examinations.refreshResources(isComplete -> resume(handler, prediction, request));
+      }
+    };
+  }
+
+  /** Does the same before the preview of a restart, which must stay usable as a repair. */
+  public LeaderHandler<BeginRestart> beforeRestart(LeaderHandler<BeginRestart> handler) {
+    return (restart, request) -> {
+      if (restart.isSimulation() && !restart.isForced()) {
+        examinations.refreshResources(isComplete -> resume(handler, restart, request));
+      } else {
+        handler.handle(restart, request);
       }
     };
   }

@@ -253,6 +253,9 @@ final class ObstacleWording {
     if (SwitchoverConstraint.RETURN.matches(id)) {
       return "a failed switchover " + wording.say(Phrases.of(ban.effect()), ban.node());
     }
+    if (SwitchoverConstraint.RESTART.matches(id)) {
+      return "a restart in progress " + wording.say(Phrases.of(ban.effect()), ban.node());
+    }
     if (LocationConstraint.isMadeByCommand(id) && ban.effect() == Effect.BANS) {
       return wording.say("it is banned from %s by a command", ban.node());
     }

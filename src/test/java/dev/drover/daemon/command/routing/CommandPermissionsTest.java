@@ -40,7 +40,7 @@ class CommandPermissionsTest {
       operate: checks-run
       administer: checks-try
       read: nodes-show readiness
-      operate: outage-plan switchover switchover-show
+      operate: outage-plan switchover switchover-show restart restart-show
       administer: nodes-change nodes-cancel skip-wait fence-node fence-result
       administer: migration-state migration-finish log-salvage
       """;
