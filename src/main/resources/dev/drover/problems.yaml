@@ -41,6 +41,17 @@ Resources:
       they may lack its latest data. If it fails now, the service waits for it.
       The primary removes a mark when that node has caught up. If you remove it
       yourself, a failover can lose data.
+  resource-not-serving:
+    see: docs/monitoring.md
+    text: |-
+      A service runs, but its agent reports that it does not serve, such as a
+      database whose commits wait for a standby. The cluster moves nothing because
+      of that. Remove the cause that `status` names.
+  resource-progress:
+    see: docs/monitoring.md
+    text: |-
+      An agent reports what its instance is doing or waiting for, such as a long
+      recovery. The report says whether you need to act.
   resource-unmanaged:
     see: docs/maintenance.md
     text: |-
@@ -269,6 +280,12 @@ Nodes and fencing:
     text: |-
       A check or agent reports something that needs attention, but does not
       prevent a failover.
+  switchover-obstacle:
+    see: docs/monitoring.md
+    text: |-
+      An agent reports that a switchover away from its instance would take long, or
+      would leave the service impaired. Drover refuses switchovers meanwhile, but a
+      failover is not affected. Remove the cause, or wait until it has ended.
   daemon-not-enabled:
     text: |-
       A node runs Drover, but systemd would not start it at the next boot. The

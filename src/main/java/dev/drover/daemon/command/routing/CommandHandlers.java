@@ -1,6 +1,8 @@
 package dev.drover.daemon.command.routing;
 
 import dev.drover.daemon.command.agents.AgentEligibilityHandler;
+import dev.drover.daemon.command.changes.RestartFinisher;
+import dev.drover.daemon.command.changes.RestartHandler;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.LogEntryAppender;
@@ -89,6 +91,7 @@ final class CommandHandlers {
   final VerificationHandler verification;
   final LocationCommandHandler locations;
   final SwitchoverHandler switchovers;
+  final RestartHandler restarts;
   final RulesUpdateHandler rulesUpdate;
   final CleanupHandler cleanup;
   final CheckTrialHandler checkTrials;
@@ -136,10 +139,12 @@ final class CommandHandlers {
     readiness = new ReadinessHandler(context, dependencies.readiness(), stored, outageThread);
     EndpointSurvey endpoints = new EndpointSurvey(survey, context.node());
     SwitchoverFinisher finisher =
-        new SwitchoverFinisher(context, stored, rules, leadership, endpoints);
+        new SwitchoverFinisher(context, stored, rules, leadership, endpoints, dependencies.examinations());
     switchovers =
         new SwitchoverHandler(
             context, dependencies.readiness().reader(), stored, outageThread, finisher, endpoints);
+    RestartFinisher restartFinisher = new RestartFinisher(context, stored, leadership, finisher);
+    restarts = new RestartHandler(context, dependencies.readiness().reader(), stored, outageThread, finisher, restartFinisher);
     migration = new MigrationHandler(dependencies, survey, stored, forecasts);
     exporter = new StateExporter(replicatedState, rules, queryThread);
     PrivateParameterSurvey privateParameters = new PrivateParameterSurvey(survey);
@@ -200,7 +205,7 @@ final class CommandHandlers {
             replicatedState,
             reachableNodes);
     agentCatalogue = new AgentCatalogueHandler(survey);
-    new EndedOverrideRemover(context, stored, () -> leadership.activeLeader() != null, finisher)
+    new EndedOverrideRemover(context, stored, () -> leadership.activeLeader() != null, finisher, restartFinisher)
         .start();
   }
 
