@@ -10,6 +10,8 @@ STREAM_ATTRIBUTE=$resource-stream
 NO_STREAM=none
 # A claim that is not renewed for so many microseconds was left by an agent that has been replaced by that of 0.6.0.
 CLAIM_TIMEOUT=60000000
+# The seconds for which a job watches for a stream. Each monitor that finds none extends them.
+ANNOUNCER_TIMEOUT=6
 # The column with which a standby's monitor reads its claim.
 OWN_CLAIM="(SELECT pid || ':' || (extract(epoch FROM last_msg_send_time) * 1e6)::bigint FROM pg_stat_wal_receiver WHERE $IS_STREAMING)"
 
@@ -42,6 +44,22 @@ find_and_publish_stream() {
   else
     publish_stream "$claim"
   fi
+}
+
+# The primary scores a standby only when that has published its stream, which the next monitor would do seconds later.
+await_stream() {
+  touch "$run/awaiting-stream"
+  start_job announcer announce
+}
+
+announce() {
+  until is_older "$run/awaiting-stream" "$ANNOUNCER_TIMEOUT" || ! find_postmaster || [[ ! -e $datadir/standby.signal ]]; do
+    if [[ -n $(processes_titled 'walreceiver *(streaming|$)') ]] && is_streaming; then
+      find_and_publish_stream
+      return
+    fi
+    sleep 0.2
+  done
 }
 
 # The primary keeps a note about each node:

@@ -106,6 +106,7 @@ monitor_standby() {
     publish_stream "$claim"
   fi
   is_probe || [[ $activity != @(waiting|paused) ]] || start_worker
+  is_probe || [[ $activity != waiting ]] || await_stream
 }
 
 # A server that rejects the agent is alive. One that lets every connection wait, or never completes its shutdown, serves nobody.

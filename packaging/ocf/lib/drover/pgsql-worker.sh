@@ -67,16 +67,7 @@ accept() {
   exit
 }
 
-# The primary scores a standby only when that has published its stream, which the next monitor would do seconds later.
-announce_stream() {
-  for _ in {1..10}; do
-    ! has_wal_receiver || break
-    sleep 0.1
-  done
-  find_and_publish_stream
-}
-
-start_held_standby() { start_standby && is_ready && remove_hold_attribute && forget_hold && announce_stream; }
+start_held_standby() { start_standby && is_ready && remove_hold_attribute && forget_hold && await_stream; }
 
 unpark() {
   read_control || return
@@ -167,5 +158,5 @@ rejoin() {
     echo "$output" >"$run/repaired"
     set_attribute set-aside "$output"
   fi
-  start_standby && announce_stream
+  start_standby && await_stream
 }

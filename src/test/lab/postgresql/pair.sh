@@ -140,7 +140,7 @@ start_pair() {
 # Ends all processes that work in the node's directory, and forgets what a reboot forgets.
 lose_power() {
   local processes job group
-  for job in worker:work guard:guard archiver:archive; do
+  for job in worker:work announcer:announce guard:guard archiver:archive; do
     group=$(cat "$ROOT/$1"/run/*/"${job%:*}" 2>/dev/null) && grep -qsxz "${job#*:}" "/proc/$group/cmdline" && { kill -KILL -- "-$group" || true; }
   done
   while processes=$(find /proc/[0-9]*/cwd -maxdepth 0 -lname "$ROOT/$1/*" 2>/dev/null | cut -d/ -f3) || true; [ -n "$processes" ]; do

@@ -1,0 +1,78 @@
+# The steps of a synchronous PostgreSQL pair with the parameter continue_alone_after. Sourced after lib/mistake-steps.sh.
+# shellcheck shell=bash disable=SC2034,SC2154 # lib/database-steps has the variables
+MAX_REBOOT_WAIT_MS=5000
+
+# The client's log has a line for each write, with the time of its beginning in the second column.
+has_written_since() { awk -v since="$1" '$2 > since && $4 == "ok" { found = 1 } END { exit !found }' "$LAB_RUN/writes"; }
+await_writes() { try "commits still wait" within 40 has_written_since "$(now)"; }
+
+# Prints the most milliseconds between two acknowledgements in this step.
+longest_wait() {
+  awk -v since="$since" '$2 > since && $4 == "ok" { print $3 }' "$LAB_RUN/writes" | sort -n |
+    awk -v last="$since" '{ if ($1 - last > longest) longest = $1 - last; last = $1 } END { printf "%d\n", longest / 1e6 }'
+}
+
+shut_down_machine() { try "$1 did not shut down" stack stop "$1" && power off "$1"; }
+# return_to_pair NODE
+return_to_pair() { turn_on "$1" && settle "$primary" && operate cluster wait --ready 90s; }
+says_single_copy() { await_status 'only one copy'; }
+
+step_reboot-standby-cleanly() {
+  local node
+  node=$(standby)
+  shut_down_machine "$node" && await_writes && says_single_copy && return_to_pair "$node" || return
+  echo "# the longest wait of a commit was $(longest_wait) ms" >&2
+  (($(longest_wait) <= MAX_REBOOT_WAIT_MS)) || problems+=("commits waited for $(longest_wait) ms")
+}
+
+step_reboot-primary-cleanly() {
+  local former=$primary successor
+  successor=$(standby)
+  shut_down_machine "$former" && try "$successor was not promoted" within 60 is_writable "$successor" && primary=$successor &&
+    await_writes && return_to_pair "$former"
+}
+
+step_off-and-continue() { lose_primary && await_writes && says_single_copy && return_to_pair "$former"; }
+
+# lose_standby NODE
+lose_standby() { power off "$1" && try "$1 was not fenced" within 60 was_fenced "$1" && await_writes; }
+
+step_off-standby-and-continue() {
+  local node
+  node=$(standby)
+  lose_standby "$node" && says_single_copy && return_to_pair "$node"
+}
+
+has_sender() { [ -n "$(sql "$primary" "SELECT pid FROM pg_stat_replication WHERE $1")" ]; }
+
+# The primary loses power when its standby has just connected, has just become synchronous, or some seconds after that. Whether the
+# standby is promoted depends on the moment.
+return_and_lose_primary() {
+  local node former=$primary
+  node=$(standby)
+  lose_standby "$node" && turn_on "$node" && try "$node does not stream" within 90 has_sender "$1" || return
+  sleep "$2"
+  power off "$former"
+  if within 20 is_writable "$node"; then primary=$node; fi
+  echo "# the primary is now $primary, and was $former" >&2
+  return_to_pair "$former"
+}
+step_reboot-as-standby-connects() { return_and_lose_primary "replay_lsn IS NOT NULL" 0; }
+step_reboot-as-waiting-begins() { return_and_lose_primary "sync_state <> 'async'" "$((RANDOM % 3)).$((RANDOM % 10))"; }
+step_reboot-after-return() { return_and_lose_primary "sync_state <> 'async'" 5; }
+
+# The standby's node returns, but its server cannot stream. Not even a move and the highest score may promote it.
+step_off-while-alone() {
+  local node
+  node=$(standby)
+  lose_standby "$node" || return
+  in_node "$primary" nft "add table ip stall; add chain ip stall in { type filter hook input priority 0; };
+    add rule ip stall in ip saddr $SERVICE_NET.$(node_number "$node") tcp dport 5432 drop"
+  turn_on "$node" && try "$node did not join" within 90 stack formed && within 60 in_node "$node" test -e "$pid_file" &&
+    power off "$primary" && try "$primary was not fenced" within 60 was_fenced "$primary" || return
+  try "the score was rejected" drover_in "$node" attribute set "$node" master-db 1000 &&
+    try "the move was rejected" drover_in "$node" resource move db-clone "$node" --promoted --force
+  sleep 10
+  ! is_writable "$node" || problems+=("$node lacks commits, and was promoted")
+  await_status "ineligible-db" && drover_in "$node" resource clear db-clone >/dev/null && return_to_pair "$primary"
+}
