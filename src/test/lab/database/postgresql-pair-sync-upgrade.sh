@@ -16,7 +16,7 @@ step_set-parameter() { undisturbed operate resource update db continue_alone_aft
 without_standby() {
   local node
   node=$(standby)
-  operate node standby "$node" --wait --force && "$@"
+  operate node standby "$node" --wait && "$@"
   operate node unstandby "$node"
 }
 

@@ -2,13 +2,13 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # lib/database-steps has the variables
 MAX_REBOOT_WAIT_MS=5000
 
-# The client's log has a line for each write, with the time of its beginning in the second column.
-has_written_since() { awk -v since="$1" '$2 > since && $4 == "ok" { found = 1 } END { exit !found }' "$LAB_RUN/writes"; }
+# The client's log has a line for each write, with its beginning, end, number and result.
+has_written_since() { awk -v since="$1" '$1 > since && $4 == "ok" { found = 1 } END { exit !found }' "$LAB_RUN/writes"; }
 await_writes() { try "commits still wait" within 40 has_written_since "$(now)"; }
 
 # Prints the most milliseconds between two acknowledgements in this step.
 longest_wait() {
-  awk -v since="$since" '$2 > since && $4 == "ok" { print $3 }' "$LAB_RUN/writes" | sort -n |
+  awk -v since="$since" '$2 > since && $4 == "ok" { print $2 }' "$LAB_RUN/writes" | sort -n |
     awk -v last="$since" '{ if ($1 - last > longest) longest = $1 - last; last = $1 } END { printf "%d\n", longest / 1e6 }'
 }
 
@@ -71,7 +71,7 @@ step_off-while-alone() {
   turn_on "$node" && try "$node did not join" within 90 stack formed && within 60 in_node "$node" test -e "$pid_file" &&
     power off "$primary" && try "$primary was not fenced" within 60 was_fenced "$primary" || return
   try "the score was rejected" drover_in "$node" attribute set "$node" master-db 1000 &&
-    try "the move was rejected" drover_in "$node" resource move db-clone "$node" --promoted --force
+    try "the move was rejected" drover_in "$node" resource move db-clone "$node" --promoted
   sleep 10
   ! is_writable "$node" || problems+=("$node lacks commits, and was promoted")
   await_status "ineligible-db" && drover_in "$node" resource clear db-clone >/dev/null && return_to_pair "$primary"
