@@ -135,10 +135,28 @@ tests:
               summary: a has only 1MiB left for its data
               description: The daemon exits when the disk is full.
 
+  - name: a single copy raises one alert, although the service cannot fail over either
+    interval: 15s
+    input_series:
+      - {series: 'drover_single_copy{job="drover", instance="a", resource="db"}', values: 0x3 1x8}
+      - {series: 'drover_single_copy{job="drover", instance="b", resource="db"}', values: 0x3 1x8}
+      - {series: 'drover_failover_ready{job="drover", instance="a", resource="db"}', values: 1x3 0x8}
+    alert_rule_test:
+      - {eval_time: 30s, alertname: DroverSingleCopy, exp_alerts: []}
+      - {eval_time: 2m, alertname: DroverCannotFailOver, exp_alerts: []}
+      - eval_time: 2m
+        alertname: DroverSingleCopy
+        exp_alerts:
+          - exp_labels: {job: drover, resource: db, severity: warning}
+            exp_annotations:
+              summary: The service db has only one copy of its latest data
+              description: "No other node is eligible for promotion, so it cannot fail over. `drover status` says which node must catch up."
+
   - name: a service that cannot fail over raises an alert at once
     interval: 15s
     input_series:
       - {series: 'drover_failover_ready{job="drover", instance="a", resource="web"}', values: 1x3 0x80}
+      - {series: 'drover_single_copy{job="drover", instance="a", resource="web"}', values: 0x80}
       - {series: 'drover_readiness_current{job="drover", instance="a"}', values: 0x80}
     alert_rule_test:
       - eval_time: 1m

@@ -89,6 +89,30 @@ class ClusterStateMachineTest {
     assertEquals(6, stateMachine.snapshot().configurationIndex());
   }
 
+  private EntryResult writeEligibility(long index, String expected, String... marked) {
+    List<ConfigurationOverride> changes =
+        EligibilityRecord.of(stateMachine.snapshot().overrides(), "db")
+            .toReplacement("v" + index, List.of(marked));
+    var condition = new LogEntry.ExpectedVersion("db", expected);
+    return stateMachine.apply(index, new LogEntry.OverrideChange(changes, "n1", 5000, condition));
+  }
+
+  @Test
+  void recordOfEligibilityChangesOnlyFromItsPresentVersion() {
+    configure(1, -1);
+    List<?> options = stateMachine.state().configuration().options();
+
+    assertTrue(writeEligibility(2, "none", "n2").applied());
+    assertTrue(writeEligibility(3, "v2", "n2").applied());
+    assertFalse(writeEligibility(4, "v2").applied());
+    assertFalse(writeEligibility(5, "none").applied());
+
+    EligibilityRecord record = EligibilityRecord.of(stateMachine.snapshot().overrides(), "db");
+    assertEquals("v3", record.version());
+    assertEquals(List.of("n2"), record.markedNodes());
+    assertEquals(options, stateMachine.state().configuration().options());
+  }
+
   private void setLocation(long index, String node, String score) {
     ConfigurationOverride configurationOverride =
         new ConfigurationOverride(ConfigurationOverride.Kind.LOCATION, "VIP1", node, score);

@@ -381,6 +381,9 @@ final class ClusterMetrics {
 
   private void setSingleCopies(ClusterObservation observation) {
     Map<Tags, Double> values = new LinkedHashMap<>();
+    observation.decision().assessment().resources().stream()
+        .filter(service -> !service.removed())
+        .forEach(service -> values.put(Tags.of("resource", service.id()), 0.0));
     new EligibilityProblems(observation.state(), observation.decision())
         .findSingleCopies()
         .forEach(problem -> values.put(Tags.of("resource", problem.subject()), 1.0));

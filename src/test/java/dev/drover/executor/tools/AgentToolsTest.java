@@ -55,6 +55,7 @@ class AgentToolsTest {
         "crm_node",
         "crm_resource",
         "crm_simulate",
+        "drover_eligibility",
         "pacemakerd"
       })
   void installsExecutablePrograms(String name) throws Exception {
@@ -104,6 +105,35 @@ class AgentToolsTest {
     assertEquals(
         List.of(expected),
         toolRunner.requests().stream().map(AgentToolsTest::describeRequest).toList());
+  }
+
+  @Test
+  void eligibilityToolWorksThroughTheLinkThatAgentsCall() throws Exception {
+    String tool = "../sbin/drover_eligibility";
+    var printed = toolRunner.run(AGENT_VARIABLES, tool, "-r", "db", "--query");
+    for (String nodes : List.of("", " n2\n* ")) {
+      toolRunner.run(AGENT_VARIABLES, tool, "-r", "db", "--if-version", "7", "--ineligible", nodes);
+    }
+    runTool(tool + " -r db --if-version 7 --delete");
+
+    assertEquals("7", printed.output().strip());
+    assertEquals(64, runTool(tool + " -r db --delete").exitCode());
+    assertEquals(64, runTool(tool + " -r db --if-version 7 --query --delete").exitCode());
+    assertEquals(
+        List.of(
+            "do=eligibility-query resource=db",
+            "do=eligibility-write resource=db value= version=7",
+            "do=eligibility-write resource=db value=n2 * version=7",
+            "do=eligibility-delete resource=db version=7"),
+        toolRunner.requests().stream().map(AgentToolsTest::describeRequest).toList());
+  }
+
+  @Test
+  void eligibilityToolIsNotSupportedAfterADowngrade() throws Exception {
+    Path ask = toolRunner.programFolder().resolve("ask");
+    Files.writeString(ask, Files.readString(ask).replaceFirst("TOOLS_VERSION=.*", ""));
+
+    assertEquals(3, runTool("drover_eligibility -r db --query").exitCode());
   }
 
   private static String describeRequest(Map<String, String> request) {
