@@ -1,12 +1,12 @@
 package dev.drover.daemon.diagnosis;
 
-import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.ProblemText;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
@@ -85,7 +85,9 @@ final class SafetyGateProblems {
           resource,
           "%s is not promoted on %s: the safety gate refuses that, because %2$s is not eligible (`%s`) and may lack the latest data. The cluster's rules lack the one that considers this"
               .formatted(resource, node, IneligibilityAttribute.of(resource)),
-          RemedyKind.RETURN_PRIMARY.of(resource).followedBy(RemedyKind.UPGRADE_POLICY.of()));
+          RemedyKind.RETURN_PRIMARY
+              .of(resource)
+              .followedBy(IneligibilityAttribute.remedyAcceptingLoss(resource, node, false)));
     }
     if (refusal.awaitsHandover()) {
       return ClusterProblem.error(

@@ -174,7 +174,8 @@ final class Phrases {
       case RAN_WITHOUT_TICKET ->
           "%s ran there when the ticket `%s` was revoked (loss-policy=fence)";
       case SCORE_NOT_SET -> "its agent has set no promotion score on %s (`%s`)";
-      case NOT_ELIGIBLE -> "%s is not eligible, because it may lack the latest data (`%s`)";
+      case NOT_ELIGIBLE ->
+          "%s {is|are} not eligible, because {it|they} may lack the latest data (`%s`)";
       case PROMOTION_DEFERRED -> "the promotion on %s is deferred by %s";
       case HOST_LIST -> "`pcmk_host_list` of %2$s lists {only %1$s|only %1$s|no node}";
       case HOST_MAP -> "`pcmk_host_map` of %2$s lists {only %1$s|only %1$s|no node}";

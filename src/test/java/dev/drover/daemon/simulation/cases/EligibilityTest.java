@@ -2,7 +2,6 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.levels.TestLevel;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.ClusterFile;
@@ -15,6 +14,7 @@ import dev.drover.daemon.simulation.SimulatedServices.State;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.daemon.simulation.cases.EligibilityTool.Reading;
 import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,7 +91,6 @@ class EligibilityTest {
   }
 
   private static String oneLine(String text) {
-    System.out.println("@@@ " + text);
     return text.replaceAll("\\s+", " ");
   }
 
@@ -128,7 +128,7 @@ class EligibilityTest {
     }
   }
 
-  /** Returns a pair whose primary has the role that a test asks for, and a record without marks. */
+  /** Moves the primary of a pair to the leader or to the follower, and returns that node. */
   private static String movePrimary(ScriptedCluster cluster, boolean toLeader) {
     String node = toLeader ? cluster.awaitLeader() : cluster.awaitFollower();
     cluster.apply(file(cluster.simulation.setup, node));
@@ -146,6 +146,16 @@ class EligibilityTest {
     try (ScriptedCluster cluster = start(new ScriptedCluster(setup))) {
       String node = movePrimary(cluster, false);
       EligibilityTool primary = tool(cluster, node);
+      AtomicInteger copies = new AtomicInteger();
+      cluster.simulation.network.isReplicationSpared = true;
+      cluster.simulation.network.messageFilter =
+          message -> {
+            if (message instanceof ClusterMessage.CommandRequest request
+                && request.arguments().containsValue("eligibility-write")) {
+              copies.incrementAndGet();
+            }
+            return true;
+          };
       for (int number = 0; number < 2; number++) {
         int cutLink = number;
         String version = primary.read().version();
@@ -158,6 +168,7 @@ class EligibilityTest {
         cluster.runFor(Duration.ofSeconds(20));
         assertThat(primary.read().version()).isEqualTo(response.text());
       }
+      assertThat(copies).as("a write was repeated").hasValueGreaterThan(2);
     }
   }
 
@@ -272,15 +283,30 @@ class EligibilityTest {
 
       cluster.shutDown("n1");
       cluster.boot("n1");
-      cluster.runFor(Duration.ofSeconds(30));
-      if (cluster.simulation.activeLeader().isEmpty()) {
-        oneLine(cluster.status());
-        cluster.succeed("fence-confirm", Map.of("node", "n2"));
-      }
+      // After a reboot, n1 cannot know that n2 has not continued alone meanwhile.
+      cluster.awaitStatus("--accept-data-loss n2");
+      assertThat(cluster.succeed("fence-confirm", Map.of("node", "n2", "lose", "true")))
+          .contains(VOIDED);
+      acceptLossOn(cluster, "n1");
       awaitPrimary(cluster, "n1");
 
       assertThat(primary.delete(primary.mark("n2")).exitCode()).isZero();
       assertThat(primary.write("none", "").exitCode()).isEqualTo(AgentToolResponse.NOT_SUPPORTED);
+    }
+  }
+
+  @Test
+  void rebootedPrimaryNeedsNoOperatorIfTheStandbyReturns() {
+    try (ScriptedCluster cluster = start(2)) {
+      cluster.shutDown("n2");
+      String version = tool(cluster, "n1").mark("n2");
+      cluster.machine("n1").powerOff();
+
+      cluster.boot("n2", "n1");
+
+      awaitPrimary(cluster, "n1");
+      assertThat(tool(cluster, "n1").read()).isEqualTo(new Reading(version, List.of("n2")));
+      tool(cluster, "n1").mark("");
     }
   }
 
@@ -454,7 +480,8 @@ class EligibilityTest {
       tool(cluster, "n1").mark("n2");
 
       String renamed = file.replace("primitive: db,", "primitive: db-b,");
-      assertThat(cluster.send("config-apply", Map.of("name", "cluster.yaml", "text", renamed)).text())
+      assertThat(
+              cluster.send("config-apply", Map.of("name", "cluster.yaml", "text", renamed)).text())
           .contains("`db` seems to be renamed to `db-b`, but n2 is not eligible");
 
       cluster.apply(new ClusterFile(Setup.of(2, 0)).edit("prefer=n1").text());
@@ -519,7 +546,6 @@ class EligibilityTest {
       assertThat(simulation.agentCalls).noneMatch(call -> call.startsWith("demote db"));
 
       primary.mark("n2");
-      run(cluster, "status --full");
       simulation.machine("n2").services.fixedPromotionScore = "-1000";
       simulation.time.runFor(Duration.ofSeconds(20));
       assertThat(run(cluster, "node standby n1")).startsWith("0");
@@ -529,8 +555,6 @@ class EligibilityTest {
               "n2 is not eligible",
               "ring the last primary",
               "drover attribute unset n2 ineligible-db && drover attribute set n2 master-db 1000");
-      run(cluster, "status");
-      run(cluster, "events");
     }
   }
 }
