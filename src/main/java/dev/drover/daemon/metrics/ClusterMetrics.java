@@ -1,10 +1,10 @@
 package dev.drover.daemon.metrics;
 
-import dev.drover.daemon.diagnosis.EligibilityProblems;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.surveys.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.diagnosis.ClusterObservation;
 import dev.drover.daemon.diagnosis.ClusterProblemFinder;
+import dev.drover.daemon.diagnosis.EligibilityProblems;
 import dev.drover.daemon.diagnosis.ServiceHealth;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.model.NodeKind;
@@ -381,6 +381,9 @@ final class ClusterMetrics {
 
   private void setSingleCopies(ClusterObservation observation) {
     Map<Tags, Double> values = new LinkedHashMap<>();
+    observation.decision().assessment().resources().stream()
+        .filter(service -> !service.removed())
+        .forEach(service -> values.put(Tags.of("resource", service.id()), 0.0));
     new EligibilityProblems(observation.state(), observation.decision())
         .findSingleCopies()
         .forEach(problem -> values.put(Tags.of("resource", problem.subject()), 1.0));

@@ -9,6 +9,7 @@ import dev.drover.daemon.command.LogEntryAppender;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.command.agents.AgentAttributeHandler;
+import dev.drover.daemon.command.agents.AgentEligibilityHandler;
 import dev.drover.daemon.command.agents.AgentQueryHandler;
 import dev.drover.daemon.command.agents.AgentToolHandler;
 import dev.drover.daemon.command.changes.AttributeCommandHandler;
