@@ -105,6 +105,13 @@
       <shortdesc lang="en">Limit for a standby without contact</shortdesc>
       <content type="integer" default="60"/>
     </parameter>
+    <parameter name="continue_alone_after" unique="0" required="0">
+      <longdesc lang="en">
+        The seconds after which a synchronous primary stops waiting for an absent standby. Without it, commits wait.
+      </longdesc>
+      <shortdesc lang="en">Limit for the wait for a standby</shortdesc>
+      <content type="integer"/>
+    </parameter>
     <parameter name="recovery_template" unique="1" required="0">
       <longdesc lang="en">
         Has no effect. It is accepted for existing configurations.
