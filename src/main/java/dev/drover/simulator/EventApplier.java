@@ -5,7 +5,6 @@ import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.controller.transition.ResourceCleanup;
 import dev.drover.model.Role;
-import dev.drover.model.config.Configuration;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.status.ClusterState;
@@ -57,9 +56,8 @@ final class EventApplier {
   private final SimulatedSwitchovers switchovers;
   private final NetworkFaults network;
   private final List<AppliedEvent> appliedEvents = new ArrayList<>();
-  private Configuration configuration;
 
-  EventApplier(SimulatedWorld world, Configuration configuration) {
+  EventApplier(SimulatedWorld world) {
     this.world = world;
     this.machines = world.machines();
     this.membership = world.membership();
@@ -69,11 +67,6 @@ final class EventApplier {
     this.handovers = world.handovers();
     this.switchovers = new SimulatedSwitchovers(world);
     this.network = new NetworkFaults(world);
-    this.configuration = configuration;
-  }
-
-  Configuration configuration() {
-    return configuration;
   }
 
   /**
@@ -119,14 +112,9 @@ final class EventApplier {
       handovers.awaitAll();
     }
     if (switchovers.areInProgress()) {
-      world.runTogether(() -> replaceConfiguration(switchovers.end(configuration)));
+      world.runTogether(() -> world.replaceConfiguration(switchovers.end(world.configuration())));
       settle();
     }
-  }
-
-  void replaceConfiguration(Configuration next) {
-    configuration = next;
-    membership.setConfiguration(next);
   }
 
   private void runTogether(List<Runnable> events) {
@@ -153,7 +141,7 @@ final class EventApplier {
           during,
           started ->
               PerformedActionLog.matches(
-                  configuration, during.action(), started.action(), started.service()),
+                  world.configuration(), during.action(), started.action(), started.service()),
           () -> during.events().forEach(this::apply));
       return;
     }
@@ -167,10 +155,10 @@ final class EventApplier {
     } else if (event instanceof AgentEvent agentEvent) {
       applyAgentEvent(agentEvent);
     } else if (event instanceof ConfigurationChange change) {
-      replaceConfiguration(change.applyTo(configuration));
+      world.replaceConfiguration(change.applyTo(world.configuration()));
     } else if (event instanceof ScenarioEvent.CheckReturns result) {
       world.checks().setResult(result);
-      new StatedExaminations(world).apply(result, configuration);
+      new StatedExaminations(world).apply(result, world.configuration());
     } else if (event instanceof ScenarioEvent.ExaminationReturns result) {
       new StatedExaminations(world).apply(result, findServices(result.resource()));
     } else if (event instanceof ScenarioEvent.HandoverSkipped skipped) {
@@ -178,7 +166,7 @@ final class EventApplier {
         world.log().addError(skipped.resource() + " waits for no block, so no wait can be ended");
       }
     } else if (event instanceof ScenarioEvent.Switchover request) {
-      replaceConfiguration(switchovers.begin(request, configuration));
+      world.replaceConfiguration(switchovers.begin(request, world.configuration()));
     } else if (event instanceof ChainEvent change) {
       world.changeChains(change);
     } else if (event instanceof ScenarioEvent.LeaderChanges) {
@@ -209,7 +197,7 @@ final class EventApplier {
   }
 
   private void noteDetectionDelay() {
-    Duration delay = DetectionDelay.of(configuration, machines.clock());
+    Duration delay = DetectionDelay.of(world.configuration(), machines.clock());
     if (!delay.isZero()) {
       world
           .log()
@@ -275,7 +263,7 @@ final class EventApplier {
       killServices(dies, services);
     } else if (event instanceof AgentEvent.ServiceStartedManually started) {
       findServices(event.resource())
-          .forEach(service -> ManualStarts.start(world, configuration, service, started));
+          .forEach(service -> ManualStarts.start(world, world.configuration(), service, started));
     } else if (event instanceof AgentEvent.FencingDeviceFails breaks) {
       faults.setHealth(breaks.resource(), Health.FAILS);
     } else if (event instanceof AgentEvent.FencingDeviceHangs hangs) {
@@ -340,7 +328,7 @@ final class EventApplier {
   /** Also covers all instances of a unique clone, unless the resource is a single instance. */
   private Set<String> findServicesAndInstances(String resource) {
     Stream<String> instances =
-        ServiceNames.primitivesOf(configuration, resource).map(ServiceNames::allInstancesOf);
+        ServiceNames.primitivesOf(world.configuration(), resource).map(ServiceNames::allInstancesOf);
     return Stream.concat(findServices(resource).stream(), instances)
         .collect(Collectors.toUnmodifiableSet());
   }
@@ -350,7 +338,7 @@ final class EventApplier {
    * share one name. Each instance of a unique clone has its own.
    */
   private Set<String> findServices(String resource) {
-    Stream<String> configured = ServiceNames.primitivesOf(configuration, resource);
+    Stream<String> configured = ServiceNames.primitivesOf(world.configuration(), resource);
     boolean isRunningName =
         machines.machines().stream().anyMatch(machine -> machine.role(resource).isActive());
     return (isRunningName

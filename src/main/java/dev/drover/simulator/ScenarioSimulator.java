@@ -69,7 +69,7 @@ public final class ScenarioSimulator {
     machines = new SimulatedMachines(scenario.startTime(), hasWorkers);
     startServices(start.assessment());
     world = new SimulatedWorld(planner, machines, cluster, scenario.quorumRule());
-    eventApplier = new EventApplier(world, cluster.configuration());
+    eventApplier = new EventApplier(world);
     chainHistory = ChainHistory.startingWith(world.chains(), machines);
   }
 
@@ -151,7 +151,7 @@ public final class ScenarioSimulator {
 
   /** Replaces the configuration and the tickets, as a command does. */
   public void applyChange(ClusterState changed) {
-    eventApplier.replaceConfiguration(changed.configuration());
+    world.replaceConfiguration(changed.configuration());
     for (TicketState ticket : changed.status().tickets()) {
       world.membership().updateStatus(status -> status.updateTicket(ticket.id(), old -> ticket));
     }
@@ -249,7 +249,7 @@ public final class ScenarioSimulator {
         startTime,
         machines.clock(),
         appliedEvents,
-        eventApplier.configuration(),
+        world.configuration(),
         rounds,
         views,
         stateChanges,

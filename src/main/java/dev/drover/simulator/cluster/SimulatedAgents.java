@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.Role;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Notification;
@@ -27,7 +28,11 @@ public final class SimulatedAgents {
    */
   public record SimulatedOperation(Duration duration, Supplier<OperationResult> result) {}
 
-  private static final Duration DEFAULT_DURATION = Duration.ofSeconds(1);
+  /** The time that an operation takes, unless it hangs. */
+  public static final Duration DEFAULT_DURATION = Duration.ofSeconds(1);
+
+  private static final OperationResult STALLED =
+      new OperationResult(OperationResult.DONE, InjectedFaults.GENERIC_ERROR, "makes no progress");
 
   private final SimulatedMachines machines;
   private final InjectedFaults faults;
@@ -45,11 +50,18 @@ public final class SimulatedAgents {
     Optional<OperationResult> fault =
         faults.useFault(entry.resource(), operationName(action), node);
     boolean hangs = fault.filter(SimulatedAgents::isTimeout).isPresent();
-    Duration duration =
-        Duration.ofMillis(assignment.call().delayMs())
-            .plus(hangs ? Duration.ofMillis(assignment.call().timeoutMs()) : DEFAULT_DURATION);
-    return new SimulatedOperation(
-        duration, () -> fault.orElseGet(() -> applyOperation(started, entry, node)));
+    PlannedAgentCall call = assignment.call();
+    Duration delay = Duration.ofMillis(call.delayMs());
+    if (!hangs) {
+      return new SimulatedOperation(
+          delay.plus(DEFAULT_DURATION),
+          () -> fault.orElseGet(() -> applyOperation(started, entry, node)));
+    }
+    Duration timeout = Duration.ofMillis(call.timeoutMs());
+    return SimulatedPostgresqlAgent.findStallLimit(
+            call.agent(), entry.task(), call.parameters(), timeout)
+        .map(limit -> new SimulatedOperation(delay.plus(limit), () -> STALLED))
+        .orElseGet(() -> new SimulatedOperation(delay.plus(timeout), fault::orElseThrow));
   }
 
   private static boolean isPromotable(StartedAction started) {

@@ -27,6 +27,10 @@ public final class SimulatedNodes {
     final Partition assignedBy;
     final String daemonStartId;
     final List<SimulatedTimer.Task> tasks = new ArrayList<>();
+
+    /** The nodes that this promotion has marked as not eligible. */
+    final List<String> marked = new ArrayList<>();
+
     OperationAssignment assignment;
 
     RunningOperation(
@@ -75,6 +79,10 @@ public final class SimulatedNodes {
         world.faults().attributeWrites(planned.entry().resource(), name, planned.node())) {
       Duration halfway = simulated.duration().dividedBy(2);
       operation.tasks.add(world.timer().schedule(halfway, () -> write(operation, write)));
+    }
+    if (planned.entry().task() == Task.PROMOTE
+        && world.postgresql().writesMarks(planned.entry().resource())) {
+      operation.tasks.add(world.timer().schedule(Duration.ZERO, () -> markOthers(operation)));
     }
     operation.tasks.add(
         world.timer().schedule(simulated.duration(), () -> complete(operation, simulated)));
@@ -149,6 +157,14 @@ public final class SimulatedNodes {
     }
   }
 
+  private void markOthers(RunningOperation promotion) {
+    PlannedOperation planned = promotion.operation();
+    if (isAlive(promotion) && partitionOf(promotion).filter(world.pair()::canCommit).isPresent()) {
+      promotion.marked.addAll(
+          world.postgresql().markOthers(planned.entry().resource(), planned.node()));
+    }
+  }
+
   private void complete(RunningOperation operation, SimulatedOperation simulated) {
     if (!running.remove(operation)) {
       return;
@@ -172,6 +188,10 @@ public final class SimulatedNodes {
     }
     if (planned.isExpectedResult(result) && planned.entry().task() == Task.STOP) {
       stopGuestNodes(operation.started, planned.node());
+    }
+    if (!planned.isExpectedResult(result) && world.pair().canCommit(partition.get())) {
+      String primitive = planned.entry().resource();
+      operation.marked.forEach(node -> world.postgresql().setMark(primitive, node, false));
     }
     send(partition.get(), operation, result);
     world.checks().operationEnded(operation.assignment);

@@ -255,6 +255,11 @@ public final class SimulatedPair {
     return task != Task.PROMOTE;
   }
 
+  /** Whether members can change the replicated state. One of a pair must have taken over first. */
+  boolean canCommit(Partition partition) {
+    return partition.state().status().quorate() && findObstacle(partition).isEmpty();
+  }
+
   boolean mayStart(Partition partition, TaskName task, String service) {
     return !isEnforced || findObstacle(partition, task, service).isEmpty();
   }

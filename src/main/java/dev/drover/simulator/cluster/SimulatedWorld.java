@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.model.config.Configuration;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.status.ClusterState;
@@ -44,7 +45,9 @@ public final class SimulatedWorld {
   private final SimulatedCheckRunner checks = new SimulatedCheckRunner(this);
   private final SimulatedHandovers handovers = new SimulatedHandovers(this);
   private final SimulatedPair pair;
+  private final SimulatedPostgresqlAgent postgresql;
   private final ReportedClusterStatus initialStatus;
+  private Configuration configuration;
   private Duration minimumRecheckInterval = Duration.ZERO;
   private final List<ChainEvent> chainEvents = new ArrayList<>();
   private SimulatedChains chains;
@@ -63,6 +66,7 @@ public final class SimulatedWorld {
     this.planner = planner;
     this.machines = machines;
     initialStatus = state.status();
+    configuration = state.configuration();
     chains = SimulatedChains.of(state, machines.clock());
     timer = new SimulatedTimer(machines);
     nodes = new SimulatedNodes(this);
@@ -80,6 +84,17 @@ public final class SimulatedWorld {
     membership = new SimulatedMembership(this, workers.connect(state));
     workers.report(membership.partitions());
     monitors = new SimulatedMonitors(this, membership, faults);
+    postgresql = new SimulatedPostgresqlAgent(this);
+  }
+
+  public Configuration configuration() {
+    return configuration;
+  }
+
+  /** Replaces the configuration, as a command or an agent does. */
+  public void replaceConfiguration(Configuration next) {
+    configuration = next;
+    membership.setConfiguration(next);
   }
 
   /** Runs events before any controller decides about them. */
@@ -88,6 +103,7 @@ public final class SimulatedWorld {
         () -> {
           events.run();
           workers.report(membership.partitions());
+          postgresql.update();
         };
     for (Partition partition : membership.partitions()) {
       Runnable inner = batch;
@@ -182,6 +198,10 @@ public final class SimulatedWorld {
 
   long nextTerm() {
     return ++lastTerm;
+  }
+
+  SimulatedPostgresqlAgent postgresql() {
+    return postgresql;
   }
 
   TransitionPlanner planner() {

@@ -1,5 +1,7 @@
 package dev.drover.simulator.exploration;
 
+import java.util.Optional;
+import dev.drover.simulator.cluster.SimulatedPostgresqlAgent;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.HandoverWait;
 import dev.drover.simulator.OutagePeriod;
@@ -82,6 +84,14 @@ final class DowntimeCause {
                     .formatted(operation, each.service(), each.action().node()),
                 "shorten that timeout, but only if a healthy %s never needs so long"
                     .formatted(operation)));
+      } else if (isEndedByAgent(each)) {
+        shares.add(
+            new Share(
+                downtimeBetween(each.startTime(), each.endTime()),
+                "the %s of %s on %s hangs until the agent ends it"
+                    .formatted(each.action().task().text(), each.service(), each.action().node()),
+                "lower `%s`, but only if a healthy server never pauses for so long"
+                    .formatted(SimulatedPostgresqlAgent.STALL_TIMEOUT)));
       } else {
         ordinary.add(new OutagePeriod(each.startTime(), each.endTime(), Duration.ZERO));
       }
@@ -91,6 +101,16 @@ final class DowntimeCause {
             downtimeIn(ordinary),
             "services are stopped and started",
             "none is needed; add the time that your own services take"));
+  }
+
+  private boolean isEndedByAgent(PerformedAction operation) {
+    Duration time = Duration.between(operation.startTime(), operation.endTime());
+    return !operation.succeeded()
+        && time.compareTo(SimulatedAgents.DEFAULT_DURATION) > 0
+        && Optional.ofNullable(operation.service())
+            .flatMap(steps.get(0).configuration()::findResource)
+            .filter(it -> SimulatedPostgresqlAgent.endsStalled(it.agent(), operation.action().task()))
+            .isPresent();
   }
 
   private Duration downtimeIn(List<OutagePeriod> spans) {

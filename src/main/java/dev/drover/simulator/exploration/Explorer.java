@@ -1,5 +1,6 @@
 package dev.drover.simulator.exploration;
 
+import dev.drover.simulator.cluster.SimulatedPostgresqlAgent;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
@@ -77,6 +78,7 @@ public final class Explorer {
   private final long startNanos;
   private final Set<String> knownStates = new HashSet<>();
   private final List<FaultTable.Entry> entries = new ArrayList<>();
+  private final Set<Outage> exampleOutages = new HashSet<>();
   private final List<String> gaps = new ArrayList<>();
 
   /** The sequences of the next length, as far as the limit lets them be tried. */
@@ -208,6 +210,7 @@ public final class Explorer {
     assumptions.add(
         "An operation takes 1 s, or its timeout if it hangs. Fencing takes 2 s after its delay.");
     Configuration configuration = start.scenario().cluster().configuration();
+    assumptions.addAll(SimulatedPostgresqlAgent.assumptions(configuration));
     Duration delay = DetectionDelay.of(configuration, start.scenario().startTime());
     String when = delay.isZero() ? "at once" : "after " + DurationFormat.format(delay);
     assumptions.add("A lost node is noticed %s, and a fenced one stays off.".formatted(when));
@@ -354,8 +357,11 @@ public final class Explorer {
   private void record(Trial trial) {
     observer.accept(trial);
     findings.add(trial.sequence(), trial.violations());
-    if (trial.entry() != null) {
-      entries.add(trial.entry());
+    FaultTable.Entry entry = trial.entry();
+    // Many longer sequences end in the same outage, so the first one stands for all.
+    if (entry != null
+        && (FaultTable.shows(entry.faults(), catalogue) || exampleOutages.addAll(entry.outages()))) {
+      entries.add(entry);
     }
     trial.duringStep().forEach(fault -> enqueue(trial.sequence().plus(fault)));
     if (trial.fingerprint() != null && trial.sequence().count() < limits.faults()) {

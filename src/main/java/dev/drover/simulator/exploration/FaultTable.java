@@ -27,7 +27,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Shows what each single fault does to each service. A group or clone is one service.
+ * Shows what each single fault does to each service. A group or clone is one service. Longer
+ * sequences appear only as examples of {@link LostEligibleNodes}.
  *
  * @param services the outermost resources, without fencing devices
  */
@@ -121,6 +122,12 @@ public record FaultTable(List<String> services, List<Row> rows) {
                       action.kind() == ExecutorKind.FENCE && !FencingEffects.isUnfencing(action))
               .flatMap(action -> Stream.ofNullable(action.node()));
       return Stream.concat(losers, targets).distinct().sorted().toList();
+    }
+
+    /** Returns this entry with only those of its outages that are listed. */
+    Entry withOnly(List<Outage> listed) {
+      List<Outage> kept = outages.stream().filter(listed::contains).toList();
+      return new Entry(faults, effects, fenced, harmed, kept, pairObstacles);
     }
 
     private boolean hangs() {

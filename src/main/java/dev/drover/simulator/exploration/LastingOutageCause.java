@@ -76,7 +76,11 @@ final class LastingOutageCause {
           "no voter reaches another one, so none has a majority",
           "repair the network; a second link between the machines makes this rarer");
     }
-    if (faults.count() > 1 && usableNodes().isEmpty()) {
+    Optional<Outage> withoutEligibleNode = LostEligibleNodes.find(service, last);
+    if (withoutEligibleNode.isPresent()) {
+      return withoutEligibleNode;
+    }
+    if (faults.count() > 1 && usableNodes(last).isEmpty()) {
       return uncounted(
           "a second fault has had the last usable node fenced",
           "end the standby, or let the fenced node boot");
@@ -108,8 +112,8 @@ final class LastingOutageCause {
             .isPresent();
   }
 
-  private List<String> usableNodes() {
-    return last.views().stream()
+  static List<String> usableNodes(StepReport step) {
+    return step.views().stream()
         .flatMap(view -> view.assessment().nodes().stream())
         .filter(node -> node.online() && !node.standby())
         .map(NodeAssessment::name)
@@ -131,7 +135,7 @@ final class LastingOutageCause {
     }
     List<String> failing = effect.kind() == Effect.Kind.KEEPS_FAILING ? effect.nodes() : List.of();
     return !taken.isEmpty()
-        && usableNodes().stream().allMatch(node -> taken.contains(node) || failing.contains(node));
+        && usableNodes(last).stream().allMatch(node -> taken.contains(node) || failing.contains(node));
   }
 
   private String findRemedy() {

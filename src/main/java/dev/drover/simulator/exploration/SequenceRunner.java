@@ -35,7 +35,7 @@ final class SequenceRunner {
    * @param fingerprint identifies the final state; null if no further fault is to be tried there
    * @param duringStep the faults that could also have affected the last step
    * @param whileIdle the faults that can follow
-   * @param entry null unless the table shows the sequence, and the cluster has settled
+   * @param entry null unless the table may show the sequence, and the cluster has settled
    */
   record Trial(
       FaultSequence sequence,
@@ -107,16 +107,14 @@ final class SequenceRunner {
       List<Violation> violations = Violation.findAll(report, invariants);
       Optional<Fault> wait =
           violations.isEmpty() ? findWait(simulator, faults, reports) : Optional.empty();
-      FaultTable.Entry entry =
-          wait.isEmpty() && FaultTable.shows(faults, catalogue)
-              ? FaultTable.Entry.of(
-                  faults,
-                  setup,
-                  reports,
-                  violations,
-                  EndState.of(simulator, faults, report),
-                  planner)
-              : null;
+      boolean isShown = FaultTable.shows(faults, catalogue);
+      List<Outage> withoutEligibleNode = isShown ? List.of() : LostEligibleNodes.findAll(report);
+      FaultTable.Entry entry = null;
+      if (wait.isEmpty() && (isShown || !withoutEligibleNode.isEmpty())) {
+        EndState end = EndState.of(simulator, faults, report);
+        entry = FaultTable.Entry.of(faults, setup, reports, violations, end, planner);
+        entry = isShown ? entry : entry.withOnly(withoutEligibleNode);
+      }
       MachineSnapshot machines = simulator.machines();
       if (continues && violations.isEmpty()) {
         trials.add(

@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation;
 
+import dev.drover.simulator.cluster.SimulatedPostgresqlAgent;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
@@ -327,6 +328,12 @@ public final class SimulatedServices {
                 call.task() + " " + service,
                 isQuick ? delays().between(5, 50) : delays().between(50, isSlow ? 12_000 : 1_500)),
             this::act);
+      } else {
+        SimulatedPostgresqlAgent.findStallLimit(
+                call.agent(), call.task(), call.parameters(), call.timeout())
+            .ifPresent(
+                limit ->
+                    step(limit, () -> end(AgentResult.completed(fail(), "no progress", limit))));
       }
       step(
           call.timeout(),

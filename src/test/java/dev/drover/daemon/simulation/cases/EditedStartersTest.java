@@ -83,7 +83,7 @@ class EditedStartersTest {
   }
 
   private static GivenFile read(String starter) throws Exception {
-    // An operation that takes a day would be too slow, even in virtual time.
+    // The test lets operations advance until their timeouts, and a day of that would be too slow.
     String text =
         QuickStart.writeStarter(starter + MACHINES).replace("timeout: 24h", "timeout: 3min");
     String bystander =

@@ -57,7 +57,7 @@ class ExploreMatchesDaemonsTest {
           "starter-icon pair: (node1 loses its network|check block of validator fails on node1)",
           "starter-cometbft pair: validator dies on node1",
           "starter-ethereum pair: (node1 loses its network|validator falls behind on node1)",
-          "starter-postgresql pair: node1 loses power",
+          "starter-postgresql pair: node1 (loses power|enters standby)",
           "starter-proxy pair: check up of haproxy fails on node1",
           "starter-unfenced-proxy pair: node1 loses its network",
           "starter-service pair: node1 enters standby",
@@ -154,11 +154,6 @@ class ExploreMatchesDaemonsTest {
         .containsExactly("node1 loses power", "node1 loses its network");
   }
 
-  /** An operation that hangs for a day would take the daemons too long, even in virtual time. */
-  private static GivenFile withShorterTimeouts(GivenFile file) throws InputException {
-    return file.withText(file.text().replace("timeout: 24h", "timeout: 5min"));
-  }
-
   @Test
   void pairWithoutFencingNeverFailsOver() throws InputException {
     GivenFile shipped = ShippedCluster.VALIDATOR_PAIR.file();
@@ -184,7 +179,7 @@ class ExploreMatchesDaemonsTest {
 
   private static Exploration assertAgreement(
       GivenFile given, Topology topology, Predicate<Fault> isSelected) throws InputException {
-    Setup setup = topology.setup(withShorterTimeouts(given));
+    Setup setup = topology.setup(given);
     GivenFile file = setup.file();
     ClusterState read = ClusterFileReader.read(file.text(), file.path());
     ClusterState state =

@@ -1,0 +1,176 @@
+package dev.drover.simulator.cluster;
+
+import dev.drover.model.Role;
+import dev.drover.model.AgentId;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SettingSet;
+import dev.drover.model.status.IneligibilityAttribute;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
+import dev.drover.simulator.scenario.ConfigurationChange.NodeAttributes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Simulates what sets the shipped PostgreSQL agent apart from others. It ends a start or demotion
+ * that makes no progress. With {@code continue_alone_after}, its primary marks each node that may
+ * lack a commit; the simulation assumes that replication is synchronous.
+ */
+public final class SimulatedPostgresqlAgent {
+  public static final String STALL_TIMEOUT = "rejoin_stall_timeout";
+
+  private static final AgentId AGENT = AgentId.parse("ocf:drover:pgsql-rejoin");
+  private static final String CONTINUE_ALONE = "continue_alone_after";
+  private static final long DEFAULT_STALL_SECONDS = 120;
+  private static final Duration GIVING_UP = Duration.ofSeconds(30);
+  private static final Duration CATCHING_UP = Duration.ofSeconds(5);
+
+  /** A primary that can write the marks, and the standbys that stream from it. */
+  private record Replication(String primary, List<String> standbys) {}
+
+  private record Standby(String primitive, String node) {}
+
+  private final SimulatedWorld world;
+  private final Map<String, Replication> replications = new HashMap<>();
+  private final Map<Standby, SimulatedTimer.Task> returns = new HashMap<>();
+
+  /** A standby that runs and is marked at first has some other fault, so it keeps its mark. */
+  SimulatedPostgresqlAgent(SimulatedWorld world) {
+    this.world = world;
+    for (String primitive : findPrimitives(world.configuration())) {
+      replications.compute(primitive, (name, none) -> findReplication(name));
+    }
+  }
+
+  /** Whether an agent ends an operation by itself if that makes no progress. */
+  public static boolean endsStalled(@Nullable AgentId agent, TaskName task) {
+    return AGENT.equals(agent) && (task == Task.START || task == Task.DEMOTE);
+  }
+
+  /** Returns when an agent fails an operation that hangs; empty if the timeout comes first. */
+  public static Optional<Duration> findStallLimit(
+      AgentId agent, TaskName task, Map<String, String> parameters, Duration timeout) {
+    if (!endsStalled(agent, task)) {
+      return Optional.empty();
+    }
+    String stated = parameters.getOrDefault(STALL_TIMEOUT, "");
+    long seconds = stated.matches("\\d{1,9}") ? Long.parseLong(stated) : DEFAULT_STALL_SECONDS;
+    return Optional.of(GIVING_UP.plusSeconds(seconds)).filter(end -> end.compareTo(timeout) < 0);
+  }
+
+  /** Returns what the simulation assumes about this agent, as sentences. */
+  public static List<String> assumptions(Configuration configuration) {
+    List<String> sentences = new ArrayList<>();
+    if (configuration.allResources().anyMatch(resource -> AGENT.equals(resource.agent()))) {
+      sentences.add(
+          "The PostgreSQL agent ends a start or demote that hangs %d s after its `%s`."
+              .formatted(GIVING_UP.toSeconds(), STALL_TIMEOUT));
+    }
+    for (String primitive : findPrimitives(configuration)) {
+      sentences.add(
+          "%s replicates synchronously, and a standby catches up in %d s."
+              .formatted(primitive, CATCHING_UP.toSeconds()));
+    }
+    return sentences;
+  }
+
+  private static List<String> findPrimitives(Configuration configuration) {
+    return configuration
+        .allResources()
+        .filter(resource -> AGENT.equals(resource.agent()))
+        .filter(it -> !SettingSet.combine(it.parameters()).getOrDefault(CONTINUE_ALONE, "").isEmpty())
+        .map(ResourceConfig::id)
+        .toList();
+  }
+
+  /** Whether the primary of a service marks other nodes. */
+  boolean writesMarks(String primitive) {
+    return findPrimitives(world.configuration()).contains(primitive);
+  }
+
+  /** Marks all other nodes, as a promotion does first. Returns the nodes that had no mark. */
+  List<String> markOthers(String primitive, String node) {
+    List<String> marked = new ArrayList<>(nodesBesides(node));
+    marked.removeIf(other -> isMarked(primitive, other));
+    marked.forEach(other -> setMark(primitive, other, true));
+    return marked;
+  }
+
+  /** Does what the monitors of the primaries do. */
+  void update() {
+    for (String primitive : findPrimitives(world.configuration())) {
+      Replication before = replications.get(primitive);
+      Replication now = replications.compute(primitive, (name, former) -> findReplication(name));
+      for (NodeConfig node : world.configuration().nodes()) {
+        Standby standby = new Standby(primitive, node.name());
+        if (now == null || !now.standbys.contains(node.name())) {
+          Optional.ofNullable(returns.remove(standby)).ifPresent(world.timer()::cancel);
+          if (now != null && !now.primary.equals(node.name())) {
+            setMark(primitive, node.name(), true);
+          }
+        } else if ((before == null || !before.standbys.contains(node.name()))
+            && isMarked(primitive, node.name())) {
+          returns.put(standby, world.timer().schedule(CATCHING_UP, () -> catchUp(standby)));
+        }
+      }
+      if (now != null && now.standbys.isEmpty() && !now.equals(before)) {
+        world.log().addNote("%s continues on %s with one copy".formatted(primitive, now.primary));
+      }
+    }
+  }
+
+  private void catchUp(Standby standby) {
+    returns.remove(standby);
+    setMark(standby.primitive, standby.node, false);
+  }
+
+  private @Nullable Replication findReplication(String primitive) {
+    Map<String, Role> roles =
+        SimulatedMachines.rolesByMachine(world.machines().runningServices(), primitive);
+    Map<String, Set<String>> monitored = world.monitors().monitoredServices();
+    for (Partition partition : world.membership().partitions()) {
+      List<String> reached =
+          roles.keySet().stream()
+              .filter(node -> partition.contains(node) || !world.membership().isMember(node))
+              .toList();
+      for (String node : reached) {
+        if (roles.get(node) == Role.PROMOTED
+            && monitored.getOrDefault(node, Set.of()).contains(primitive)
+            && world.pair().canCommit(partition)) {
+          return new Replication(node, reached.stream().filter(it -> !it.equals(node)).toList());
+        }
+      }
+    }
+    return null;
+  }
+
+  private List<String> nodesBesides(String node) {
+    return world.configuration().nodes().stream()
+        .map(NodeConfig::name)
+        .filter(other -> !other.equals(node))
+        .toList();
+  }
+
+  private boolean isMarked(String primitive, String node) {
+    return world.configuration().findNode(node).stream()
+        .anyMatch(it -> SettingSet.combine(it.attributes()).containsKey(IneligibilityAttribute.of(primitive)));
+  }
+
+  void setMark(String primitive, String node, boolean isMarked) {
+    if (isMarked(primitive, node) != isMarked) {
+      Map<String, String> mark = Map.of(IneligibilityAttribute.of(primitive), isMarked ? "true" : "");
+      Configuration changed = new NodeAttributes(node, mark).applyTo(world.configuration());
+      world.replaceConfiguration(changed);
+      String text = isMarked ? "%s is marked as not eligible for %s" : "%s is eligible for %s again";
+      world.log().addNote(text.formatted(node, primitive));
+    }
+  }
+}
