@@ -35,6 +35,12 @@ final class PostgresqlStarterCommand extends StarterCommand {
           "An unused address for clients and standbys, which follows the primary. The standbys need it even if clients use a load balancer.")
   private String address = "";
 
+  @Option(
+      names = "--continue-alone",
+      description =
+          "With synchronous replication, let the primary accept commits while no standby is available. If it is lost during that time, no standby is promoted.")
+  private boolean continuesAlone;
+
   @Mixin private AddressOptions addressOptions = new AddressOptions();
 
   @Override
@@ -56,7 +62,13 @@ final class PostgresqlStarterCommand extends StarterCommand {
     List<String> preparations = new ArrayList<>(addressOptions.addTo(values, address));
     preparations.add(
         "Set up replication, and choose what a failure may cost: see " + manual("postgresql.md"));
-    // A demotion includes a crash recovery, for which it has 24 h.
-    return new Starter("postgresql", "postgresql", "db-clone", values, preparations, "25h");
+    if (continuesAlone) {
+      values.setFlag("continue-alone");
+      preparations.add(
+          "Make replication synchronous, or `continue_alone_after` has no effect: see "
+              + manual("postgresql.md")
+              + "#make-replication-synchronous");
+    }
+    return new Starter("postgresql", "postgresql", "db-clone", values, preparations);
   }
 }

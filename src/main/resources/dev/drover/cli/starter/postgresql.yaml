@@ -30,11 +30,22 @@ resources:
         rejoin_source: ${rejoin-source}
         # A standby is not promoted if it had not received this many bytes of the primary's WAL.
         maxlag: 16777216
+        %if continue-alone
+        # With synchronous replication, commits stop waiting for an absent standby after this many seconds. Until it has
+        # caught up, they have one copy, and if the primary is lost, no standby is promoted.
+        continue_alone_after: 3
+        %end
+        %unless continue-alone
+        # With synchronous replication, commits wait while no standby is available. This line ends the wait after 3 s.
+        # Until a standby has caught up, commits then have one copy, and if the primary is lost, no standby is promoted.
+        # continue_alone_after: 3
+        %end
       operations:
         # A primary that has crashed is recovered and promoted again.
         - {operation: monitor, interval: 3s, role: Promoted, on-fail: demote}
         - {operation: monitor, interval: 4s, role: Unpromoted}
-        # These two include a crash recovery. The agent fails them after two minutes without progress.
+        # These two include a crash recovery, which may take long. They do not hang for 24 h, because the agent fails them
+        # after at most 150 s without progress.
         - {operation: start, timeout: 24h}
         - {operation: demote, timeout: 24h}
 

@@ -38,6 +38,7 @@ class StrictStartersTest {
         "cometbft" + ADDRESS,
         "ethereum",
         "postgresql --major-version 15" + ADDRESS,
+        "postgresql --major-version 15 --continue-alone" + ADDRESS,
         "proxy" + ADDRESS + CHECK,
         "service --unit gitea --disk /dev/disk/by-label/gitea --mount-point /var/lib/gitea"
             + ADDRESS
@@ -107,6 +108,20 @@ class StrictStartersTest {
   void serviceWithoutDiskOnIpv6() throws IOException {
     assertStrict(
         "service --unit php8.2-fpm@shop --address 2001:db8::10/64" + PAIR + OUTLETS, List.of());
+  }
+
+  @Test
+  void databaseContinuesAloneOnlyOnRequest() throws IOException {
+    String command = "config init postgresql --major-version 15" + ADDRESS + PAIR;
+    String waiting = CommandResult.run(command, "--output-dir", folder.resolve("a")).expect(0);
+    String alone =
+        CommandResult.run(command, "--continue-alone", "--output-dir", folder.resolve("b"))
+            .expect(0);
+
+    assertThat(folder.resolve("a/cluster.yaml")).content().contains("# continue_alone_after: 3");
+    assertThat(folder.resolve("b/cluster.yaml")).content().contains("  continue_alone_after: 3");
+    assertThat(waiting).contains("--max-downtime 10min").doesNotContain("synchronous");
+    assertThat(alone).contains("postgresql.md#make-replication-synchronous");
   }
 
   private void assertStrict(String arguments, List<String> suppressions) throws IOException {
