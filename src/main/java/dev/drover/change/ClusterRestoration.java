@@ -1,8 +1,5 @@
 package dev.drover.change;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import dev.drover.state.EligibilityRecord;
 import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationChange.Result;
 import dev.drover.change.ConfigurationChange.Target;
@@ -27,6 +24,7 @@ import dev.drover.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
+import dev.drover.state.EligibilityRecord;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +32,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Makes the changes that a restore needs. Meanwhile the cluster is in maintenance, because a part

@@ -1,19 +1,19 @@
 package dev.drover.change;
 
-import dev.drover.model.config.RemoteNodes;
-import java.util.stream.Stream;
-import java.util.UUID;
-import dev.drover.state.EligibilityRecord;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.RemoteNodes;
 import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.EligibilityRecord;
 import dev.drover.state.ListedNodes;
 import dev.drover.state.OperatorRevocation;
 import dev.drover.transport.peer.NodeList;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param voiding the changes that void them
  */
 public record RestorePlan(
-    boolean hasNewConfiguration, boolean hasNewRules, List<ConfigurationOverride> overrides,
- List<EligibilityRecord> records, List<ConfigurationOverride> voiding) {
+    boolean hasNewConfiguration,
+    boolean hasNewRules,
+    List<ConfigurationOverride> overrides,
+    List<EligibilityRecord> records,
+    List<ConfigurationOverride> voiding) {
   /**
    * Compares a cluster with a backup.
    *

@@ -1,6 +1,5 @@
 package dev.drover.controller;
 
-import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.controller.gate.ActivationLimits;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.gate.LostChanges;
@@ -17,6 +16,7 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.Claim.Evidence;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.Interruption;
 import dev.drover.model.status.NameList;
@@ -461,7 +461,11 @@ public final class ClaimEnforcer {
         continue;
       }
       List<Refusal> added = present.stream().filter(each -> !earlier.contains(each)).toList();
-      added.forEach(refusal -> current.addEvent(EventLine.operationRefused(node.name(), refusal, current.state().configuration())));
+      added.forEach(
+          refusal ->
+              current.addEvent(
+                  EventLine.operationRefused(
+                      node.name(), refusal, current.state().configuration())));
       current.edit(
           status -> {
             NodeDraft draft = status.node(node.name());

@@ -1,8 +1,8 @@
 package dev.drover.controller;
 
-import dev.drover.model.config.Configuration;
 import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.executor.AgentResult;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.status.OcfExitCode;

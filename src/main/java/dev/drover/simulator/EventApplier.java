@@ -328,7 +328,8 @@ final class EventApplier {
   /** Also covers all instances of a unique clone, unless the resource is a single instance. */
   private Set<String> findServicesAndInstances(String resource) {
     Stream<String> instances =
-        ServiceNames.primitivesOf(world.configuration(), resource).map(ServiceNames::allInstancesOf);
+        ServiceNames.primitivesOf(world.configuration(), resource)
+            .map(ServiceNames::allInstancesOf);
     return Stream.concat(findServices(resource).stream(), instances)
         .collect(Collectors.toUnmodifiableSet());
   }

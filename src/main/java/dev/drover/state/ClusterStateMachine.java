@@ -1,6 +1,5 @@
 package dev.drover.state;
 
-import java.util.Optional;
 import dev.drover.model.StoredName;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
@@ -11,6 +10,7 @@ import dev.drover.state.ClusterStateSnapshot.LastChange;
 import dev.drover.state.ConfigurationOverride.Overrides;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

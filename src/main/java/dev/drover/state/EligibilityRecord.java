@@ -133,7 +133,8 @@ public record EligibilityRecord(
     return Stream.concat(
             Stream.of(versionOverride(primitive, newVersion)),
             nodes.stream()
-                .map(node -> new ConfigurationOverride(Kind.NODE_ATTRIBUTE, node, attribute, value)))
+                .map(
+                    node -> new ConfigurationOverride(Kind.NODE_ATTRIBUTE, node, attribute, value)))
         .toList();
   }
 

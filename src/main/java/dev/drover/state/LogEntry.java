@@ -1,11 +1,11 @@
 package dev.drover.state;
 
-import java.util.Optional;
 import dev.drover.model.StoredName;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.transport.peer.NodeList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** An entry of the replicated log that changes the {@link ClusterStateMachine}. */

@@ -61,7 +61,8 @@ class ContinueAloneModelTest {
   @Test
   void leavingInReverseLosesACommit() {
     assertLoss(
-        "leaving in reverse", SMALL.withLeaving(Protocol.join(List.of(Protocol.STOP_WAITING, Protocol.RECORD_ABSENCE))));
+        "leaving in reverse",
+        SMALL.withLeaving(Protocol.join(List.of(Protocol.STOP_WAITING, Protocol.RECORD_ABSENCE))));
   }
 
   static Stream<List<Step>> wrongReturns() {

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lists all that can happen next in a state. Nothing has to happen, which covers every delay: during
- * a split or an election, some moves simply do not occur.
+ * Lists all that can happen next in a state. Nothing has to happen, which covers every delay:
+ * during a split or an election, some moves simply do not occur.
  */
 final class Moves {
   /** An event and the state after it. */
@@ -81,8 +81,7 @@ final class Moves {
   }
 
   private boolean isStreamingTo(Node node) {
-    return state.server(node).isStandby()
-        && state.leadsReplication(node.other());
+    return state.server(node).isStandby() && state.leadsReplication(node.other());
   }
 
   private void addFaults(Node node) {
@@ -207,7 +206,10 @@ final class Moves {
     }
     if (step == Step.READ_RECORD) {
       // Any other outdated answer only leads to a write that is rejected.
-      add(node, "reads a state without the record in an election", state.withAgent(node, Agent::advance));
+      add(
+          node,
+          "reads a state without the record in an election",
+          state.withAgent(node, Agent::advance));
     }
   }
 

@@ -10,7 +10,8 @@ import java.util.Set;
  *
  * @param hasStrayStarts whether a former primary can be started outside the cluster, as by a boot
  */
-record Protocol(List<Step> leaving, List<Step> returning, Set<Guard> guards, boolean hasStrayStarts) {
+record Protocol(
+    List<Step> leaving, List<Step> returning, Set<Guard> guards, boolean hasStrayStarts) {
   static final List<Step> WAIT_AGAIN = List.of(Step.TURN_WAITING_ON, Step.CONFIRM_WAITING);
   static final List<Step> CATCH_UP = List.of(Step.READ_POSITION, Step.AWAIT_FLUSH);
   static final List<Step> RECORD_RETURN = List.of(Step.WRITE_NO_MARKS, Step.AWAIT_WRITE);
@@ -21,7 +22,8 @@ record Protocol(List<Step> leaving, List<Step> returning, Set<Guard> guards, boo
       new Protocol(
           join(List.of(RECORD_ABSENCE, STOP_WAITING)),
           join(List.of(WAIT_AGAIN, CATCH_UP, RECORD_RETURN)),
-          EnumSet.allOf(Guard.class), true);
+          EnumSet.allOf(Guard.class),
+          true);
 
   static final List<Step> PROMOTION =
       List.of(

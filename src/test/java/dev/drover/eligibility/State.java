@@ -19,7 +19,13 @@ record State(
     @Nullable Write write,
     boolean isAcknowledged) {
   static final State INITIAL =
-      new State(Server.NEW.with(Server.Mode.PRIMARY), Server.NEW, Marks.NO_RECORD, new Claim(Node.A, true), null, false);
+      new State(
+          Server.NEW.with(Server.Mode.PRIMARY),
+          Server.NEW,
+          Marks.NO_RECORD,
+          new Claim(Node.A, true),
+          null,
+          false);
 
   enum Node {
     A,

@@ -1,6 +1,5 @@
 package dev.drover.cli.migration;
 
-import dev.drover.state.EligibilityRecord;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.format.DurableFiles;
@@ -26,6 +25,7 @@ import dev.drover.protocol.OperatorRequest.SetAttribute;
 import dev.drover.protocol.OperatorRequest.SetTicket;
 import dev.drover.state.ClusterStateMachine;
 import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.EligibilityRecord;
 import dev.drover.state.OperatorRevocation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

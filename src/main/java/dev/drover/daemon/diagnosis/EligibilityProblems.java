@@ -1,10 +1,10 @@
 package dev.drover.daemon.diagnosis;
 
-import dev.drover.model.config.SettingSet;
 import dev.drover.model.Grouping;
-import dev.drover.model.Score;
 import dev.drover.model.Role;
+import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.NodeAssessment;
@@ -96,7 +96,8 @@ public final class EligibilityProblems {
     String cause;
     Remedy safeStep;
     if (eligible.isEmpty()) {
-      cause = "waits for an operator: no node is eligible, because none is known to have the latest data";
+      cause =
+          "waits for an operator: no node is eligible, because none is known to have the latest data";
       safeStep = RemedyKind.FIND_LATEST_DATA.of();
     } else {
       cause =

@@ -1,12 +1,12 @@
 package dev.drover.daemon.diagnosis;
 
-import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.ProblemText;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;

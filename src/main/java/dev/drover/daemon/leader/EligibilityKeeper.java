@@ -132,7 +132,8 @@ public final class EligibilityKeeper {
 
   /** Each attempt has new versions, because one that has failed may still be committed. */
   private void append(ActiveLeader leader, Supplier<List<ConfigurationOverride>> changes) {
-    LogEntry entry = new LogEntry.OverrideChange(changes.get(), AUTHOR, context.currentTimeMillis());
+    LogEntry entry =
+        new LogEntry.OverrideChange(changes.get(), AUTHOR, context.currentTimeMillis());
     var unused =
         leader
             .appendInOwnTerm(MessageCodec.encode(entry))

@@ -1,10 +1,10 @@
 package dev.drover.daemon.metrics;
 
-import dev.drover.daemon.diagnosis.EligibilityProblems;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.surveys.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.diagnosis.ClusterObservation;
 import dev.drover.daemon.diagnosis.ClusterProblemFinder;
+import dev.drover.daemon.diagnosis.EligibilityProblems;
 import dev.drover.daemon.diagnosis.ServiceHealth;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.model.NodeKind;

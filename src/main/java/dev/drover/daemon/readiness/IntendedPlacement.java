@@ -1,6 +1,5 @@
 package dev.drover.daemon.readiness;
 
-import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.ConfigurationSettings.Section;
@@ -9,6 +8,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.model.status.RememberedAttributes;
@@ -104,7 +104,11 @@ final class IntendedPlacement {
     return switch (section) {
       case NODE_ATTRIBUTES ->
           SettingSet.without(
-              sets, name -> NODE_MODES.contains(name) || PromotionScoreAttribute.matches(name) || IneligibilityAttribute.matches(name));
+              sets,
+              name ->
+                  NODE_MODES.contains(name)
+                      || PromotionScoreAttribute.matches(name)
+                      || IneligibilityAttribute.matches(name));
       case RESOURCE_UTILIZATION -> List.of();
       default -> sets;
     };

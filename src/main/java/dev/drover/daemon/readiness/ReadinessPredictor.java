@@ -385,7 +385,9 @@ public final class ReadinessPredictor {
 
   private void record(Service service, FaultPrediction prediction) {
     Optional<ClusterProblem> singleCopy =
-        singleCopies.stream().filter(each -> each.subject().equals(service.config.id())).findFirst();
+        singleCopies.stream()
+            .filter(each -> each.subject().equals(service.config.id()))
+            .findFirst();
     if (singleCopy.isPresent() && prediction.trigger() != Trigger.SERVICE_FAILURE) {
       // No repair of another obstacle would let the service survive the loss of its node.
       service.add(staysDown(prediction.trigger(), prediction.node(), singleCopy.get()));

@@ -1,8 +1,5 @@
 package dev.drover.daemon.switchover;
 
-import dev.drover.model.problem.ProblemText;
-import dev.drover.model.config.NodeConfig;
-import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.change.ChangeEffect;
 import dev.drover.daemon.readiness.LiveCluster;
 import dev.drover.daemon.readiness.OutagePredictor;
@@ -10,12 +7,15 @@ import dev.drover.format.DurationFormat;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.NodeConfig;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
 import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.plan.Outage;
+import dev.drover.model.problem.ProblemText;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailCount;
+import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.model.status.InstanceName;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
@@ -173,7 +173,8 @@ public final class SwitchoverPlanner {
     return service.primitiveNames().stream()
         .sorted()
         .filter(
-            name -> IneligibilityAttribute.findMarkedNodes(configuration, name).containsAll(targets))
+            name ->
+                IneligibilityAttribute.findMarkedNodes(configuration, name).containsAll(targets))
         .findFirst()
         .map(
             name ->

@@ -31,7 +31,10 @@ public final class AgentTools {
           "crm_simulate");
 
   private static final List<String> PROGRAMS =
-      Stream.concat(TOOLS.stream(), Stream.of("drover_eligibility", "pacemakerd", SystemToolLinks.DISPATCHER)).toList();
+      Stream.concat(
+              TOOLS.stream(),
+              Stream.of("drover_eligibility", "pacemakerd", SystemToolLinks.DISPATCHER))
+          .toList();
 
   /** Pacemaker tools without a replacement. They only report an error. */
   public static final List<String> UNSUPPORTED_PROGRAMS =

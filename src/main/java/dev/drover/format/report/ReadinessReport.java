@@ -1,6 +1,5 @@
 package dev.drover.format.report;
 
-import java.util.function.Predicate;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
@@ -18,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Writes whether the services can fail over, and otherwise the causes and remedies. */

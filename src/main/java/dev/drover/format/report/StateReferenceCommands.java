@@ -1,12 +1,12 @@
 package dev.drover.format.report;
 
-import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.plan.DecisionExplanation.IneffectiveMove;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.problem.Remedy;
 import dev.drover.model.problem.RemedyKind;
+import dev.drover.model.status.IneligibilityAttribute;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -23,7 +23,9 @@ public record Refusal(String resource, TaskName task, List<String> holders) {
     return IneligibilityAttribute.forbids(task, resource, node, configuration);
   }
 
-  /** Whether the resource is a signer that may not begin yet, unless it {@link #lacksEligibility}. */
+  /**
+   * Whether the resource is a signer that may not begin yet, unless it {@link #lacksEligibility}.
+   */
   public boolean awaitsHandover() {
     return holders.isEmpty();
   }

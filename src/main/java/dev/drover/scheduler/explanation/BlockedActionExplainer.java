@@ -1,7 +1,5 @@
 package dev.drover.scheduler.explanation;
 
-import java.util.Map;
-import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.model.Role;
 import dev.drover.model.fact.Cause;
 import dev.drover.model.fact.CloneOptions;
@@ -18,6 +16,7 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
+import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.Refusal;
 import dev.drover.model.task.Task;
@@ -42,6 +41,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -96,7 +96,11 @@ final class BlockedActionExplainer {
       String node = String.valueOf(start.node());
       String mark = IneligibilityAttribute.of(baseNameOf(start));
       if (start.task() == Task.PROMOTE
-          && context.nodeNamed(node).map(context::attributesOf).orElse(Map.of()).containsKey(mark)) {
+          && context
+              .nodeNamed(node)
+              .map(context::attributesOf)
+              .orElse(Map.of())
+              .containsKey(mark)) {
         return Relation.NOT_ELIGIBLE.of(node, mark);
       }
       return refusal.get().awaitsHandover()

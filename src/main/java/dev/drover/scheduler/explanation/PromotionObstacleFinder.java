@@ -1,20 +1,20 @@
 package dev.drover.scheduler.explanation;
 
-import dev.drover.model.problem.Remedy;
-import dev.drover.model.fact.PromotionScoreOnNode;
-import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.model.Role;
 import dev.drover.model.fact.AwaitsSuccessor;
 import dev.drover.model.fact.Frozen;
 import dev.drover.model.fact.HasReason;
 import dev.drover.model.fact.LimitedReadiness;
 import dev.drover.model.fact.PromotionNotAllowed;
+import dev.drover.model.fact.PromotionScoreOnNode;
 import dev.drover.model.fact.RoleLimit;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
+import dev.drover.model.problem.Remedy;
 import dev.drover.model.problem.RemedyKind;
+import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.Contest;
 import dev.drover.scheduler.explanation.reason.Reason.Effect;
@@ -79,10 +79,12 @@ final class PromotionObstacleFinder {
     return candidate.terms().stream()
         .anyMatch(
             term ->
-                term.cause() instanceof PromotionScoreOnNode score && score.reason().equals(reason));
+                term.cause() instanceof PromotionScoreOnNode score
+                    && score.reason().equals(reason));
   }
 
-  private Remedy findRemedyForMark(ResourceAssessment clone, String primitive, Candidate candidate) {
+  private Remedy findRemedyForMark(
+      ResourceAssessment clone, String primitive, Candidate candidate) {
     String node = context.nodeName(candidate.node());
     if (clone.primitives().anyMatch(each -> context.isPromotedNext(each.id()))) {
       return RemedyKind.AWAIT_ELIGIBILITY.of(node);

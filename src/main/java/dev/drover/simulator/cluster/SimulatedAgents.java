@@ -1,9 +1,9 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.Role;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Notification;
+import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;

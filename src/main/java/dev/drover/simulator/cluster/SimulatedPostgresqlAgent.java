@@ -1,7 +1,7 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.model.Role;
 import dev.drover.model.AgentId;
+import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
@@ -86,7 +86,8 @@ public final class SimulatedPostgresqlAgent {
     return configuration
         .allResources()
         .filter(resource -> AGENT.equals(resource.agent()))
-        .filter(it -> !SettingSet.combine(it.parameters()).getOrDefault(CONTINUE_ALONE, "").isEmpty())
+        .filter(
+            it -> !SettingSet.combine(it.parameters()).getOrDefault(CONTINUE_ALONE, "").isEmpty())
         .map(ResourceConfig::id)
         .toList();
   }
@@ -161,15 +162,20 @@ public final class SimulatedPostgresqlAgent {
 
   private boolean isMarked(String primitive, String node) {
     return world.configuration().findNode(node).stream()
-        .anyMatch(it -> SettingSet.combine(it.attributes()).containsKey(IneligibilityAttribute.of(primitive)));
+        .anyMatch(
+            it ->
+                SettingSet.combine(it.attributes())
+                    .containsKey(IneligibilityAttribute.of(primitive)));
   }
 
   void setMark(String primitive, String node, boolean isMarked) {
     if (isMarked(primitive, node) != isMarked) {
-      Map<String, String> mark = Map.of(IneligibilityAttribute.of(primitive), isMarked ? "true" : "");
+      Map<String, String> mark =
+          Map.of(IneligibilityAttribute.of(primitive), isMarked ? "true" : "");
       Configuration changed = new NodeAttributes(node, mark).applyTo(world.configuration());
       world.replaceConfiguration(changed);
-      String text = isMarked ? "%s is marked as not eligible for %s" : "%s is eligible for %s again";
+      String text =
+          isMarked ? "%s is marked as not eligible for %s" : "%s is eligible for %s again";
       world.log().addNote(text.formatted(node, primitive));
     }
   }

@@ -1,7 +1,7 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.model.config.Configuration;
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;

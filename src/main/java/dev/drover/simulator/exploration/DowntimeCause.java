@@ -1,7 +1,5 @@
 package dev.drover.simulator.exploration;
 
-import java.util.Optional;
-import dev.drover.simulator.cluster.SimulatedPostgresqlAgent;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.HandoverWait;
 import dev.drover.simulator.OutagePeriod;
@@ -9,11 +7,13 @@ import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.SimulatedAgents;
+import dev.drover.simulator.cluster.SimulatedPostgresqlAgent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds what takes the most time in an outage that ends, and what would shorten it. */
 final class DowntimeCause {
@@ -109,7 +109,8 @@ final class DowntimeCause {
         && time.compareTo(SimulatedAgents.DEFAULT_DURATION) > 0
         && Optional.ofNullable(operation.service())
             .flatMap(steps.get(0).configuration()::findResource)
-            .filter(it -> SimulatedPostgresqlAgent.endsStalled(it.agent(), operation.action().task()))
+            .filter(
+                it -> SimulatedPostgresqlAgent.endsStalled(it.agent(), operation.action().task()))
             .isPresent();
   }
 

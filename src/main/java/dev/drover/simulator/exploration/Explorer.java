@@ -1,6 +1,5 @@
 package dev.drover.simulator.exploration;
 
-import dev.drover.simulator.cluster.SimulatedPostgresqlAgent;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
@@ -19,6 +18,7 @@ import dev.drover.simulator.Violation;
 import dev.drover.simulator.chain.ChainSource;
 import dev.drover.simulator.cluster.DetectionDelay;
 import dev.drover.simulator.cluster.MachineSnapshot;
+import dev.drover.simulator.cluster.SimulatedPostgresqlAgent;
 import dev.drover.simulator.exploration.SequenceRunner.Trial;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;
@@ -360,7 +360,8 @@ public final class Explorer {
     FaultTable.Entry entry = trial.entry();
     // Many longer sequences end in the same outage, so the first one stands for all.
     if (entry != null
-        && (FaultTable.shows(entry.faults(), catalogue) || exampleOutages.addAll(entry.outages()))) {
+        && (FaultTable.shows(entry.faults(), catalogue)
+            || exampleOutages.addAll(entry.outages()))) {
       entries.add(entry);
     }
     trial.duringStep().forEach(fault -> enqueue(trial.sequence().plus(fault)));

@@ -135,7 +135,8 @@ final class LastingOutageCause {
     }
     List<String> failing = effect.kind() == Effect.Kind.KEEPS_FAILING ? effect.nodes() : List.of();
     return !taken.isEmpty()
-        && usableNodes(last).stream().allMatch(node -> taken.contains(node) || failing.contains(node));
+        && usableNodes(last).stream()
+            .allMatch(node -> taken.contains(node) || failing.contains(node));
   }
 
   private String findRemedy() {

@@ -2,13 +2,13 @@ package dev.drover.cli.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.starter.CommandResult;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.Role;
 import dev.drover.model.status.ClusterState;
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.exploration.Exploration;
@@ -73,9 +73,9 @@ class SimulatedPostgresqlTest {
 
   @Test
   void failedPromotionLeavesTheFormerPrimaryEligible() throws InputException {
-    ScenarioEvent failure =
-        new AgentEvent.OperationFails("db", "promote", "b", 1, 1, "");
-    StepReport step = after(CONTINUES_ALONE, failure, new NodeAttributes("a", Map.of("standby", "true")));
+    ScenarioEvent failure = new AgentEvent.OperationFails("db", "promote", "b", 1, 1, "");
+    StepReport step =
+        after(CONTINUES_ALONE, failure, new NodeAttributes("a", Map.of("standby", "true")));
 
     assertThat(step.notes())
         .containsSubsequence("a is marked as not eligible for db", "a is eligible for db again");

@@ -1,6 +1,5 @@
 package dev.drover.daemon.simulation;
 
-import dev.drover.simulator.cluster.SimulatedPostgresqlAgent;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
@@ -10,6 +9,7 @@ import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.SignerConflict;
 import dev.drover.model.task.Task;
+import dev.drover.simulator.cluster.SimulatedPostgresqlAgent;
 import dev.drover.virtual.RandomStream;
 import dev.drover.virtual.VirtualTime;
 import java.time.Duration;

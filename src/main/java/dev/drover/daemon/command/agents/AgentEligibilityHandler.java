@@ -1,6 +1,5 @@
 package dev.drover.daemon.command.agents;
 
-import dev.drover.protocol.NameCheck;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.command.agents.AgentToolRequests.ReadEligibility;
@@ -14,6 +13,7 @@ import dev.drover.model.problem.ProblemText;
 import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.NameCheck;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.EligibilityRecord;
 import dev.drover.state.LogEntry.ExpectedVersion;

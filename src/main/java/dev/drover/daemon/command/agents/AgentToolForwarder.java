@@ -1,6 +1,5 @@
 package dev.drover.daemon.command.agents;
 
-import java.util.random.RandomGenerator;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.DaemonStatistics;
 import dev.drover.daemon.core.NodeContext;
@@ -15,6 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,5 @@
 package dev.drover.daemon.command.agents;
 
-import dev.drover.daemon.command.agents.AgentToolRequests.WriteEligibility;
-import dev.drover.daemon.command.agents.AgentToolRequests.ReadEligibility;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.LeaderHandler;
 import dev.drover.daemon.command.TransientAttributeUpdates;
@@ -18,11 +16,13 @@ import dev.drover.daemon.command.agents.AgentToolRequests.LocateResource;
 import dev.drover.daemon.command.agents.AgentToolRequests.QueryCib;
 import dev.drover.daemon.command.agents.AgentToolRequests.QueryCibWithCommands;
 import dev.drover.daemon.command.agents.AgentToolRequests.ReadAttribute;
+import dev.drover.daemon.command.agents.AgentToolRequests.ReadEligibility;
 import dev.drover.daemon.command.agents.AgentToolRequests.ReadMetaOption;
 import dev.drover.daemon.command.agents.AgentToolRequests.ShowClusterStatus;
 import dev.drover.daemon.command.agents.AgentToolRequests.ShowNodeNumber;
 import dev.drover.daemon.command.agents.AgentToolRequests.ShowPlannedActions;
 import dev.drover.daemon.command.agents.AgentToolRequests.ShowQuorum;
+import dev.drover.daemon.command.agents.AgentToolRequests.WriteEligibility;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.model.status.ClusterState;
@@ -67,7 +67,8 @@ public final class AgentToolHandler {
     register("delete", ChangeAttribute::readDelete, attributes::change);
     register("ban", bound(BanResource.class), attributes::ban);
     register(AgentToolRequests.WRITE_ELIGIBILITY, WriteEligibility::readWrite, eligibility::write);
-    register(AgentToolRequests.DELETE_ELIGIBILITY, WriteEligibility::readDelete, eligibility::write);
+    register(
+        AgentToolRequests.DELETE_ELIGIBILITY, WriteEligibility::readDelete, eligibility::write);
     registerQuery(AgentToolRequests.READ_ELIGIBILITY, ReadEligibility::read, eligibility::read);
     registerQuery("get", ReadAttribute::read, attributes::read);
     registerQuery("get-all", bound(ListAttributeValues.class), attributes::listValues);

@@ -1,12 +1,12 @@
 package dev.drover.daemon.command.agents;
 
-import dev.drover.model.status.InstanceName;
-import java.util.stream.Stream;
-import java.util.List;
 import dev.drover.executor.tools.AgentToolRequestParser;
 import dev.drover.model.StoredName;
+import dev.drover.model.status.InstanceName;
 import dev.drover.protocol.CommandArguments;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,5 @@
 package dev.drover.daemon.command.changes;
 
-import dev.drover.state.EligibilityRecord;
-import dev.drover.daemon.command.check.RenamedPrimaryCheck;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.NodeMode;
 import dev.drover.change.OperatingSettings;
@@ -13,6 +11,7 @@ import dev.drover.daemon.command.check.DroppedNodeCheck;
 import dev.drover.daemon.command.check.HandoverCheck;
 import dev.drover.daemon.command.check.NewSettingsCheck;
 import dev.drover.daemon.command.check.RemoteNodeCheck;
+import dev.drover.daemon.command.check.RenamedPrimaryCheck;
 import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
 import dev.drover.daemon.command.check.ValidatorKeyCheck;
 import dev.drover.daemon.command.check.WatchdogLevelCheck;
@@ -39,6 +38,7 @@ import dev.drover.protocol.OperatorRequest.ShowMaskedConfiguration;
 import dev.drover.protocol.ResponseData.ConfigurationState;
 import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.EligibilityRecord;
 import dev.drover.state.ListedNodes;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.OperatorRole;

@@ -1,7 +1,5 @@
 package dev.drover.daemon.command.check;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.problem.ProblemText;
@@ -9,6 +7,8 @@ import dev.drover.model.status.IneligibilityAttribute;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Refuses to rename a primitive while nodes are not eligible for it: the marks have its name. */

@@ -1,12 +1,11 @@
 package dev.drover.daemon.command.nodes;
 
-import java.util.function.Consumer;
-import dev.drover.daemon.leader.EligibilityKeeper;
 import dev.drover.controller.EventLine;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.FencingService;
+import dev.drover.daemon.leader.EligibilityKeeper;
 import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.daemon.membership.VoterReachability;
@@ -16,6 +15,7 @@ import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.ConfirmPoweredOff;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package dev.drover.daemon.command.nodes;
 
-import dev.drover.daemon.leader.EligibilityKeeper;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.leader.EligibilityKeeper;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
@@ -14,7 +14,8 @@ public final class LogSalvageHandler {
   private final StartupLogSelection log;
   private final EligibilityKeeper eligibility;
 
-  public LogSalvageHandler(NodeContext context, StartupLogSelection log, EligibilityKeeper eligibility) {
+  public LogSalvageHandler(
+      NodeContext context, StartupLogSelection log, EligibilityKeeper eligibility) {
     this.context = context;
     this.log = log;
     this.eligibility = eligibility;

@@ -1,12 +1,12 @@
 package dev.drover.daemon.command.routing;
 
-import dev.drover.daemon.command.agents.AgentEligibilityHandler;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.LogEntryAppender;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.command.agents.AgentAttributeHandler;
+import dev.drover.daemon.command.agents.AgentEligibilityHandler;
 import dev.drover.daemon.command.agents.AgentQueryHandler;
 import dev.drover.daemon.command.agents.AgentToolHandler;
 import dev.drover.daemon.command.changes.AttributeCommandHandler;

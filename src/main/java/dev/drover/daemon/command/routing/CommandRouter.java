@@ -1,6 +1,5 @@
 package dev.drover.daemon.command.routing;
 
-import dev.drover.daemon.leader.EligibilityKeeper;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.ReaderResponseMasking;
@@ -9,6 +8,7 @@ import dev.drover.daemon.command.surveys.ClusterObserver;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.daemon.leader.EligibilityKeeper;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.membership.FailureDetector;
 import dev.drover.daemon.messaging.MessageSender;
@@ -310,7 +310,9 @@ public final class CommandRouter {
     return ArgumentBinding.read(ConfirmPoweredOff.class, new CommandArguments(command.arguments()));
   }
 
-  /** Voids the records if a confirmation accepts a loss, and returns what adds that to its response. */
+  /**
+   * Voids the records if a confirmation accepts a loss, and returns what adds that to its response.
+   */
   private Consumer<CommandResponse> voidEligibility(
       ClusterMessage.CommandRequest command, Consumer<CommandResponse> respond) {
     if (!readConfirmation(command).isLossAccepted()) {
