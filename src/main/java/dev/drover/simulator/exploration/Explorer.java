@@ -78,6 +78,7 @@ public final class Explorer {
   private final long startNanos;
   private final Set<String> knownStates = new HashSet<>();
   private final List<FaultTable.Entry> entries = new ArrayList<>();
+  private final List<FaultTable.Entry> examples = new ArrayList<>();
   private final Set<Outage> exampleOutages = new HashSet<>();
   private final List<String> gaps = new ArrayList<>();
 
@@ -191,7 +192,7 @@ public final class Explorer {
     int completed = explorer.searchFrom(simulator, settled, isSelected);
     return new Exploration(
         start.name(),
-        FaultTable.of(settled.configuration(), explorer.entries),
+        FaultTable.of(settled.configuration(), explorer.entries).withExamples(explorer.examples),
         explorer.findings.findings(),
         new Exploration.Coverage(
             limits.faults(),
@@ -358,11 +359,11 @@ public final class Explorer {
     observer.accept(trial);
     findings.add(trial.sequence(), trial.violations());
     FaultTable.Entry entry = trial.entry();
-    // Many longer sequences end in the same outage, so the first one stands for all.
-    if (entry != null
-        && (FaultTable.shows(entry.faults(), catalogue)
-            || exampleOutages.addAll(entry.outages()))) {
+    if (entry != null && FaultTable.shows(entry.faults(), catalogue)) {
       entries.add(entry);
+    } else if (entry != null && exampleOutages.addAll(entry.outages())) {
+      // Many longer sequences end in the same outage, so the first one stands for all.
+      examples.add(entry);
     }
     trial.duringStep().forEach(fault -> enqueue(trial.sequence().plus(fault)));
     if (trial.fingerprint() != null && trial.sequence().count() < limits.faults()) {

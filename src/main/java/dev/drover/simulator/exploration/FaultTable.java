@@ -149,6 +149,12 @@ public record FaultTable(List<String> services, List<Row> rows) {
         findServices(configuration).map(ResourceConfig::id).toList(), createRows(entries, 0));
   }
 
+  /** Adds rows for longer sequences. Their titles are exact, because the timing matters. */
+  FaultTable withExamples(List<Entry> examples) {
+    List<Row> further = createRows(examples, TITLE_LEVELS);
+    return new FaultTable(services, Stream.concat(rows.stream(), further.stream()).toList());
+  }
+
   /**
    * Creates one row for similar faults if they have the same effects, otherwise more exact rows.
    */

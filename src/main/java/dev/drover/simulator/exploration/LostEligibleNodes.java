@@ -56,7 +56,7 @@ final class LostEligibleNodes {
                 primitive,
                 running.isPresent() ? "although it runs" : "even when it runs again");
     String remedy =
-        "bring %s back, or accept the loss of that data with `drover attribute unset %s %s`"
+        "bring %s back; to accept the loss instead, run `drover attribute unset %s %s`, and raise a negative promotion score"
             .formatted(String.join(" or ", eligible), standby, mark);
     return Optional.of(new Outage(service, null, cause, remedy, false));
   }

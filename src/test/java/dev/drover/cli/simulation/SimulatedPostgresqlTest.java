@@ -112,7 +112,7 @@ class SimulatedPostgresqlTest {
     assertThat(exploration.outages().lasting())
         .anySatisfy(
             group -> {
-              assertThat(group.faults().get(0)).contains("a loses power");
+              assertThat(group.faults().get(0)).contains("a loses power during");
               assertThat(group.outage().cause())
                   .isEqualTo(
                       "b is marked as not eligible, because it may lack data of a, so db is not promoted there, although it runs");
