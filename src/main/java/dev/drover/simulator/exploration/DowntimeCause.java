@@ -7,11 +7,13 @@ import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.SimulatedAgents;
+import dev.drover.simulator.cluster.SimulatedPostgresqlAgent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds what takes the most time in an outage that ends, and what would shorten it. */
 final class DowntimeCause {
@@ -82,6 +84,14 @@ final class DowntimeCause {
                     .formatted(operation, each.service(), each.action().node()),
                 "shorten that timeout, but only if a healthy %s never needs so long"
                     .formatted(operation)));
+      } else if (isEndedByAgent(each)) {
+        shares.add(
+            new Share(
+                downtimeBetween(each.startTime(), each.endTime()),
+                "the %s of %s on %s hangs until the agent ends it"
+                    .formatted(each.action().task().text(), each.service(), each.action().node()),
+                "lower `%s`, but only if a healthy server never pauses for so long"
+                    .formatted(SimulatedPostgresqlAgent.STALL_TIMEOUT)));
       } else {
         ordinary.add(new OutagePeriod(each.startTime(), each.endTime(), Duration.ZERO));
       }
@@ -91,6 +101,17 @@ final class DowntimeCause {
             downtimeIn(ordinary),
             "services are stopped and started",
             "none is needed; add the time that your own services take"));
+  }
+
+  private boolean isEndedByAgent(PerformedAction operation) {
+    Duration time = Duration.between(operation.startTime(), operation.endTime());
+    return !operation.succeeded()
+        && time.compareTo(SimulatedAgents.DEFAULT_DURATION) > 0
+        && Optional.ofNullable(operation.service())
+            .flatMap(steps.get(0).configuration()::findResource)
+            .filter(
+                it -> SimulatedPostgresqlAgent.endsStalled(it.agent(), operation.action().task()))
+            .isPresent();
   }
 
   private Duration downtimeIn(List<OutagePeriod> spans) {

@@ -18,6 +18,7 @@ import dev.drover.simulator.Violation;
 import dev.drover.simulator.chain.ChainSource;
 import dev.drover.simulator.cluster.DetectionDelay;
 import dev.drover.simulator.cluster.MachineSnapshot;
+import dev.drover.simulator.cluster.SimulatedPostgresqlAgent;
 import dev.drover.simulator.exploration.SequenceRunner.Trial;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;
@@ -77,6 +78,8 @@ public final class Explorer {
   private final long startNanos;
   private final Set<String> knownStates = new HashSet<>();
   private final List<FaultTable.Entry> entries = new ArrayList<>();
+  private final List<FaultTable.Entry> examples = new ArrayList<>();
+  private final Set<Outage> exampleOutages = new HashSet<>();
   private final List<String> gaps = new ArrayList<>();
 
   /** The sequences of the next length, as far as the limit lets them be tried. */
@@ -189,7 +192,7 @@ public final class Explorer {
     int completed = explorer.searchFrom(simulator, settled, isSelected);
     return new Exploration(
         start.name(),
-        FaultTable.of(settled.configuration(), explorer.entries),
+        FaultTable.of(settled.configuration(), explorer.entries).withExamples(explorer.examples),
         explorer.findings.findings(),
         new Exploration.Coverage(
             limits.faults(),
@@ -208,6 +211,7 @@ public final class Explorer {
     assumptions.add(
         "An operation takes 1 s, or its timeout if it hangs. Fencing takes 2 s after its delay.");
     Configuration configuration = start.scenario().cluster().configuration();
+    assumptions.addAll(SimulatedPostgresqlAgent.assumptions(configuration));
     Duration delay = DetectionDelay.of(configuration, start.scenario().startTime());
     String when = delay.isZero() ? "at once" : "after " + DurationFormat.format(delay);
     assumptions.add("A lost node is noticed %s, and a fenced one stays off.".formatted(when));
@@ -354,8 +358,12 @@ public final class Explorer {
   private void record(Trial trial) {
     observer.accept(trial);
     findings.add(trial.sequence(), trial.violations());
-    if (trial.entry() != null) {
-      entries.add(trial.entry());
+    FaultTable.Entry entry = trial.entry();
+    if (entry != null && FaultTable.shows(entry.faults(), catalogue)) {
+      entries.add(entry);
+    } else if (entry != null && exampleOutages.addAll(entry.outages())) {
+      // Many longer sequences end in the same outage, so the first one stands for all.
+      examples.add(entry);
     }
     trial.duringStep().forEach(fault -> enqueue(trial.sequence().plus(fault)));
     if (trial.fingerprint() != null && trial.sequence().count() < limits.faults()) {

@@ -27,7 +27,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Shows what each single fault does to each service. A group or clone is one service.
+ * Shows what each single fault does to each service. A group or clone is one service. Longer
+ * sequences appear only as examples of {@link LostEligibleNodes}.
  *
  * @param services the outermost resources, without fencing devices
  */
@@ -123,6 +124,12 @@ public record FaultTable(List<String> services, List<Row> rows) {
       return Stream.concat(losers, targets).distinct().sorted().toList();
     }
 
+    /** Returns this entry with only those of its outages that are listed. */
+    Entry withOnly(List<Outage> listed) {
+      List<Outage> kept = outages.stream().filter(listed::contains).toList();
+      return new Entry(faults, effects, fenced, harmed, kept, pairObstacles);
+    }
+
     private boolean hangs() {
       return faults.faults().stream()
           .flatMap(fault -> fault.events().stream())
@@ -140,6 +147,12 @@ public record FaultTable(List<String> services, List<Row> rows) {
   static FaultTable of(Configuration configuration, List<Entry> entries) {
     return new FaultTable(
         findServices(configuration).map(ResourceConfig::id).toList(), createRows(entries, 0));
+  }
+
+  /** Adds rows for longer sequences. Their titles are exact, because the timing matters. */
+  FaultTable withExamples(List<Entry> examples) {
+    List<Row> further = createRows(examples, TITLE_LEVELS);
+    return new FaultTable(services, Stream.concat(rows.stream(), further.stream()).toList());
   }
 
   /**

@@ -9,6 +9,7 @@ import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.SignerConflict;
 import dev.drover.model.task.Task;
+import dev.drover.simulator.cluster.SimulatedPostgresqlAgent;
 import dev.drover.virtual.RandomStream;
 import dev.drover.virtual.VirtualTime;
 import java.time.Duration;
@@ -327,6 +328,12 @@ public final class SimulatedServices {
                 call.task() + " " + service,
                 isQuick ? delays().between(5, 50) : delays().between(50, isSlow ? 12_000 : 1_500)),
             this::act);
+      } else {
+        SimulatedPostgresqlAgent.findStallLimit(
+                call.agent(), call.task(), call.parameters(), call.timeout())
+            .ifPresent(
+                limit ->
+                    step(limit, () -> end(AgentResult.completed(fail(), "no progress", limit))));
       }
       step(
           call.timeout(),
