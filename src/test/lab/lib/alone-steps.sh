@@ -43,6 +43,12 @@ step_off-standby-and-continue() {
   lose_standby "$node" && says_single_copy && return_to_pair "$node"
 }
 
+# has_started NODE: its start in this step is over, with the notification.
+has_started() {
+  awk -v since="$since" -v node="$1" '$1 > since && $2 == node && $5 == "post-start" && $6 == 0 { found = 1 } END { exit !found }' \
+    "$LAB_RUN/shared/calls"
+}
+has_all_votes() { status_has . && ! grep -q 'no vote' "$LAB_RUN/status"; }
 has_sender() { [ -n "$(sql "$primary" "SELECT pid FROM pg_stat_replication WHERE $1")" ]; }
 
 # The primary loses power when its standby has just connected, has just become synchronous, or some seconds after that. Whether the
@@ -50,7 +56,8 @@ has_sender() { [ -n "$(sql "$primary" "SELECT pid FROM pg_stat_replication WHERE
 return_and_lose_primary() {
   local node former=$primary
   node=$(standby)
-  lose_standby "$node" && turn_on "$node" && try "$node does not stream" within 90 has_sender "$1" || return
+  lose_standby "$node" && turn_on "$node" && try "$node does not start" within 90 has_started "$node" &&
+    try "$node does not stream" within 90 has_sender "$1" || return
   sleep "$2"
   power off "$former"
   if within 20 is_writable "$node"; then primary=$node; fi
@@ -68,7 +75,7 @@ step_off-while-alone() {
   lose_standby "$node" || return
   in_node "$primary" nft "add table ip stall; add chain ip stall in { type filter hook input priority 0; };
     add rule ip stall in ip saddr $SERVICE_NET.$(node_number "$node") tcp dport 5432 drop"
-  turn_on "$node" && try "$node did not join" within 90 stack formed && within 60 in_node "$node" test -e "$pid_file" &&
+  turn_on "$node" && try "$node does not start" within 90 has_started "$node" && try "$node has no vote" within 60 has_all_votes &&
     power off "$primary" && try "$primary was not fenced" within 60 was_fenced "$primary" || return
   try "the score was rejected" drover_in "$node" attribute set "$node" master-db 1000 &&
     try "the move was rejected" drover_in "$node" resource move db-clone "$node" --promoted
