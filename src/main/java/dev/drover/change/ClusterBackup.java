@@ -88,7 +88,9 @@ public record ClusterBackup(
   public static ClusterBackup of(ClusterStateSnapshot snapshot) {
     return new ClusterBackup(
         snapshot.configurationText(),
-        snapshot.overrides().stream().filter(each -> !each.belongsToSwitchover() && !each.isRestart()).toList(),
+        snapshot.overrides().stream()
+            .filter(each -> !each.belongsToSwitchover() && !each.isRestart())
+            .toList(),
         new TreeMap<>(snapshot.rules()),
         snapshot.status().tickets().stream()
             .filter(ticket -> ticket.granted() && !ticket.standby())

@@ -61,31 +61,39 @@ public final class RollingRestart {
    * @param onWarning receives why a promotable clone cannot be restarted in this way
    * @return empty if nothing was done, because all instances have to stop together
    */
-  public Optional<Result> run(Mode mode, Consumer<String> onProgress, Consumer<String> onWarning) throws IOException, InputException {
+  public Optional<Result> run(Mode mode, Consumer<String> onProgress, Consumer<String> onWarning)
+      throws IOException, InputException {
     ConfigurationText configuration = store.read();
     ResourceConfig root = findPromotableClone(configuration).orElse(null);
     if (root == null) {
       return Optional.empty();
     }
     if (!isSupported()) {
-      onWarning.accept("all instances stop together: a member runs an older release, or does not allow a restart of one at a time");
+      onWarning.accept(
+          "all instances stop together: a member runs an older release, or does not allow a restart of one at a time");
       return Optional.empty();
     }
-    CommandResponse preview = store.request(new BeginRestart(resource, timeout, store.isForced(), true));
+    CommandResponse preview =
+        store.request(new BeginRestart(resource, timeout, store.isForced(), true));
     if (preview.succeeded() && preview.result().preview() == null) {
       return Optional.empty();
     }
     clone = root.id();
     Result begun =
         new ConfigurationChange(store, mode)
-            .carryOut(new Target(configuration, NameCheck.namesWithin(root), List.of()), () -> preview, this::begin);
+            .carryOut(
+                new Target(configuration, NameCheck.namesWithin(root), List.of()),
+                () -> preview,
+                this::begin);
     RestartProgress first = progress;
     return Optional.of(first == null ? begun : toResult(begun, awaitEnd(first, onProgress)));
   }
 
-  private Optional<ResourceConfig> findPromotableClone(ConfigurationText text) throws IOException, InputException {
+  private Optional<ResourceConfig> findPromotableClone(ConfigurationText text)
+      throws IOException, InputException {
     var configuration = text.readState().configuration();
-    boolean isDefault = ResourceConfig.isPromotable(SettingSet.combine(configuration.resourceDefaults()));
+    boolean isDefault =
+        ResourceConfig.isPromotable(SettingSet.combine(configuration.resourceDefaults()));
     return configuration.resources().stream()
         .filter(root -> isDefault || ResourceConfig.isPromotable(SettingSet.combine(root.meta())))
         .filter(root -> NameCheck.namesWithin(root).contains(resource))
@@ -102,7 +110,8 @@ public final class RollingRestart {
   }
 
   private CommandResponse begin() throws IOException {
-    CommandResponse response = store.request(new BeginRestart(resource, timeout, store.isForced(), false));
+    CommandResponse response =
+        store.request(new BeginRestart(resource, timeout, store.isForced(), false));
     progress = JsonResponse.read(response, RestartProgress.class).orElse(null);
     if (response.succeeded() && progress == null) {
       throw new IOException("the leader's response cannot be read\nhint: see `drover status`");
@@ -111,7 +120,8 @@ public final class RollingRestart {
   }
 
   /** Waits as long as a leader answers, because the leader applies the timeout. */
-  private RestartProgress awaitEnd(RestartProgress first, Consumer<String> onProgress) throws IOException {
+  private RestartProgress awaitEnd(RestartProgress first, Consumer<String> onProgress)
+      throws IOException {
     InterruptionNotice.set(
         "the cluster completes the restart by itself, and leaves no constraint%nhint: see `drover events`, or cancel it with `drover resource clear %s`"
             .formatted(ShellCommand.quote(clone)));
@@ -137,7 +147,8 @@ public final class RollingRestart {
 
   private boolean ask(long id) {
     try {
-      progress = JsonResponse.read(store.request(new ShowRestart(id)), RestartProgress.class).orElse(null);
+      progress =
+          JsonResponse.read(store.request(new ShowRestart(id)), RestartProgress.class).orElse(null);
       return progress != null;
     } catch (IOException leaderChanges) {
       return false;
@@ -151,6 +162,14 @@ public final class RollingRestart {
           case TIMED_OUT -> TIMED_OUT;
           case FAILED, IN_PROGRESS -> CommandResponse.REJECTED;
         };
-    return new Result(exitCode, Status.APPLIED, end.text(), begun.effect(), begun.preview(), begun.notes(), begun.subjects(), begun.configuration());
+    return new Result(
+        exitCode,
+        Status.APPLIED,
+        end.text(),
+        begun.effect(),
+        begun.preview(),
+        begun.notes(),
+        begun.subjects(),
+        begun.configuration());
   }
 }

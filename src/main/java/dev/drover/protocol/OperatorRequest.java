@@ -43,7 +43,7 @@ public sealed interface OperatorRequest {
     return this instanceof Change
         || (this instanceof ChangeLocation move && !move.isSimulation())
         || (this instanceof BeginSwitchover switchover && !switchover.isSimulation())
- || (this instanceof BeginRestart restart && !restart.isSimulation());
+        || (this instanceof BeginRestart restart && !restart.isSimulation());
   }
 
   /** Marks the requests that are never only questions. */
@@ -562,19 +562,26 @@ public sealed interface OperatorRequest {
    * @param timeout the time for each stop, and for each return of an instance
    * @param isForced whether to begin although an instance is not expected to start again
    */
-  record BeginRestart(String resource, Duration timeout, boolean isForced, boolean isSimulation) implements OperatorRequest {
+  record BeginRestart(String resource, Duration timeout, boolean isForced, boolean isSimulation)
+      implements OperatorRequest {
     public static final String VERB = "restart";
 
     @Override
     public Encoded encode() {
       return new Encoded(
           VERB,
-          NONE.with("resource", resource).with("timeout", timeout.toMillis()).withFlag("force", isForced).withFlag("simulate", isSimulation));
+          NONE.with("resource", resource)
+              .with("timeout", timeout.toMillis())
+              .withFlag("force", isForced)
+              .withFlag("simulate", isSimulation));
     }
 
     public static BeginRestart read(CommandArguments arguments) {
       return new BeginRestart(
-          arguments.require("resource"), Duration.ofMillis(arguments.requireNumber("timeout")), arguments.has("force"), arguments.has("simulate"));
+          arguments.require("resource"),
+          Duration.ofMillis(arguments.requireNumber("timeout")),
+          arguments.has("force"),
+          arguments.has("simulate"));
     }
   }
 

@@ -50,7 +50,7 @@ public record ConfigurationOverride(
     @Nullable Role role,
     @Nullable Boolean switchover,
     @Nullable SwitchoverRecord switchoverRecord,
- @Nullable RestartRecord restartRecord) {
+    @Nullable RestartRecord restartRecord) {
   /**
    * Begins the name of a node attribute or resource option that sets a capacity. Members of older
    * releases take it for an ordinary one, which no rule reads.
@@ -78,8 +78,16 @@ public record ConfigurationOverride(
   }
 
   /** Creates an override without the record of a restart. */
-  public ConfigurationOverride(Kind kind, String target, String name, @Nullable String value, @Nullable Long changedAt,
-      @Nullable Long endsAt, @Nullable Role role, @Nullable Boolean switchover, @Nullable SwitchoverRecord switchoverRecord) {
+  public ConfigurationOverride(
+      Kind kind,
+      String target,
+      String name,
+      @Nullable String value,
+      @Nullable Long changedAt,
+      @Nullable Long endsAt,
+      @Nullable Role role,
+      @Nullable Boolean switchover,
+      @Nullable SwitchoverRecord switchoverRecord) {
     this(kind, target, name, value, changedAt, endsAt, role, switchover, switchoverRecord, null);
   }
 
@@ -206,7 +214,16 @@ public record ConfigurationOverride(
             ? value
             : Secrets.maskValue(name, value);
     return new ConfigurationOverride(
-            kind, target, name, shown, changedAt, endsAt, role, switchover, switchoverRecord, restartRecord)
+            kind,
+            target,
+            name,
+            shown,
+            changedAt,
+            endsAt,
+            role,
+            switchover,
+            switchoverRecord,
+            restartRecord)
         .describeWithSecrets();
   }
 

@@ -64,7 +64,16 @@ public record RestartRecord(
   public ConfigurationOverride toOverride(String clone, Instant now) {
     long end = now.plusMillis(timeoutMs).plus(GRACE_PERIOD).toEpochMilli();
     return new ConfigurationOverride(
-        ConfigurationOverride.Kind.LOCATION, clone, NAME, Score.ZERO.toString(), null, end, null, null, null, this);
+        ConfigurationOverride.Kind.LOCATION,
+        clone,
+        NAME,
+        Score.ZERO.toString(),
+        null,
+        end,
+        null,
+        null,
+        null,
+        this);
   }
 
   /** Returns what happens in this step, as a clause. */
@@ -80,13 +89,16 @@ public record RestartRecord(
       bans.add(ban(clone, null, node));
     }
     if (isAtPrimary()) {
-      hosts.stream().filter(host -> !host.equals(node)).forEach(host -> bans.add(ban(clone, Role.PROMOTED, host)));
+      hosts.stream()
+          .filter(host -> !host.equals(node))
+          .forEach(host -> bans.add(ban(clone, Role.PROMOTED, host)));
     }
     return bans;
   }
 
   private static LocationConstraint ban(String clone, @Nullable Role role, String node) {
     String id = SwitchoverConstraint.RESTART.idFor(clone, node);
-    return new LocationConstraint(id, clone, null, List.of(), role, node, Score.MINUS_INFINITY, List.of(), null);
+    return new LocationConstraint(
+        id, clone, null, List.of(), role, node, Score.MINUS_INFINITY, List.of(), null);
   }
 }

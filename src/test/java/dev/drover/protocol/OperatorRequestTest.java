@@ -138,7 +138,9 @@ class OperatorRequestTest {
           entry(
               "switchover-show {end=5, node=a, resource=web}",
               new OperatorRequest.ShowSwitchover(new SwitchoverId("web", "a", 5))),
-          entry("restart {force=yes, resource=db, simulate=yes, timeout=60000}", new OperatorRequest.BeginRestart("db", Duration.ofMinutes(1), true, true)),
+          entry(
+              "restart {force=yes, resource=db, simulate=yes, timeout=60000}",
+              new OperatorRequest.BeginRestart("db", Duration.ofMinutes(1), true, true)),
           entry("restart-show {id=5}", new OperatorRequest.ShowRestart(5)),
           entry("checks-try {name=c.yaml, text=x}", new TryChangedChecks("c.yaml", "x")),
           entry("nodes-show {}", new ShowNodes()),

@@ -1,8 +1,5 @@
 package dev.drover.cli.configuration;
 
-import java.util.Objects;
-import dev.drover.cli.common.Diagnostics;
-import dev.drover.change.RollingRestart;
 import dev.drover.change.AgentCatalogue;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.ClusterWait;
@@ -16,9 +13,11 @@ import dev.drover.change.LocationChange;
 import dev.drover.change.NodeMode;
 import dev.drover.change.NodeModeChange;
 import dev.drover.change.OutageLimit;
+import dev.drover.change.RollingRestart;
 import dev.drover.change.TicketChange;
 import dev.drover.change.edit.ConfigurationEdit;
 import dev.drover.cli.common.DefaultScheduler;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.common.OutageGuard;
@@ -34,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

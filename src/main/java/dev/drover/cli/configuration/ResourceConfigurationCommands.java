@@ -239,10 +239,10 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
   /** Restarts a resource. */
   @Command(
       name = "restart",
-      description =
-{
-"Stop a resource of a running cluster, wait until it is stopped, and start it again. If you interrupt the command, `drover resource enable` starts the resource.",
-"A promotable clone with one promoted instance restarts one instance at a time, unless it is a signer with a handover. The promoted one is last, and stays on its node. Such a restart ends at its first failure, and continues if you interrupt the command. It is refused if an examination fails, unless you add `--force`."},
+      description = {
+        "Stop a resource of a running cluster, wait until it is stopped, and start it again. If you interrupt the command, `drover resource enable` starts the resource.",
+        "A promotable clone with one promoted instance restarts one instance at a time, unless it is a signer with a handover. The promoted one is last, and stays on its node. Such a restart ends at its first failure, and continues if you interrupt the command. It is refused if an examination fails, unless you add `--force`."
+      },
       footer = "  drover resource restart web --wait=1min")
   public int restart(
       @Mixin ChangeOptions change,

@@ -1,9 +1,9 @@
 package dev.drover.daemon.diagnosis;
 
-import dev.drover.model.problem.Remedy;
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.Remedy;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.Instability;
 import java.util.Comparator;
@@ -41,7 +41,7 @@ public final class ClusterProblemFinder {
             new KeyProblems(observation).find(),
             new HandoverProblems(observation).find(),
             concluded.ofResources(),
-progress.stream().map(InstanceProgress::toProblem).toList(),
+            progress.stream().map(InstanceProgress::toProblem).toList(),
             new HoldProblems(observation).find(),
             new ProtectionProblems(observation).find(),
             observation.decision().assessment().examinations().problems(),
@@ -50,17 +50,21 @@ progress.stream().map(InstanceProgress::toProblem).toList(),
                 .toList(),
             observation.otherProblems())
         .flatMap(List::stream)
-.map(problem -> withoutReplacedRemedy(problem, progress))
+        .map(problem -> withoutReplacedRemedy(problem, progress))
         .sorted(Comparator.comparing(ClusterProblem::severity))
         .toList();
   }
 
-  private static ClusterProblem withoutReplacedRemedy(ClusterProblem problem, List<InstanceProgress> progress) {
+  private static ClusterProblem withoutReplacedRemedy(
+      ClusterProblem problem, List<InstanceProgress> progress) {
     boolean isReplaced =
         progress.stream()
-            .anyMatch(each -> each.primitive().equals(problem.subject()) && each.replaces(problem.remedy()));
+            .anyMatch(
+                each ->
+                    each.primitive().equals(problem.subject()) && each.replaces(problem.remedy()));
     return isReplaced
-        ? new ClusterProblem(problem.id(), problem.severity(), problem.subject(), problem.cause(), Remedy.NONE)
+        ? new ClusterProblem(
+            problem.id(), problem.severity(), problem.subject(), problem.cause(), Remedy.NONE)
         : problem;
   }
 

@@ -94,7 +94,8 @@ public final class ExaminationCoordinator {
    *
    * @param then receives the faults; nothing if an examination cannot run now, or has no result
    */
-  public void validate(String node, List<String> resources, Consumer<Optional<List<ExaminationFault>>> then) {
+  public void validate(
+      String node, List<String> resources, Consumer<Optional<List<ExaminationFault>>> then) {
     BiPredicate<String, ExaminationSubject> isWanted =
         (name, subject) ->
             name.equals(node)

@@ -79,7 +79,10 @@ final class FaultDamper {
 
   private static List<ExaminationFault> withoutTexts(List<ExaminationFault> faults) {
     return faults.stream()
-        .map(each -> new ExaminationFault(each.subject(), "", each.isNotice(), each.provider(), each.noticeKind()))
+        .map(
+            each ->
+                new ExaminationFault(
+                    each.subject(), "", each.isNotice(), each.provider(), each.noticeKind()))
         .toList();
   }
 }

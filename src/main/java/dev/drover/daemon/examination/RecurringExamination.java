@@ -1,6 +1,5 @@
 package dev.drover.daemon.examination;
 
-import dev.drover.model.status.NoticeKind;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.format.PrintableText;
 import dev.drover.model.config.CheckConfig;
@@ -13,6 +12,7 @@ import dev.drover.model.status.ExaminationFault;
 import dev.drover.model.status.ExaminationState;
 import dev.drover.model.status.ExaminationState.Verdict;
 import dev.drover.model.status.ExaminationSubject;
+import dev.drover.model.status.NoticeKind;
 import dev.drover.scheduler.AbsentProviders;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +33,6 @@ final class RecurringExamination {
 
   private static final Duration MAX_DEVICE_INTERVAL = Duration.ofMinutes(30);
   private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
-
 
   /** An outage often ends by itself, and must then leave the status soon. */
   private static final Duration OUTAGE_INTERVAL = Duration.ofSeconds(3);
@@ -206,10 +205,13 @@ final class RecurringExamination {
                     subject(),
                     toLine(mask.apply(defect.reason())),
                     defect.notice() || affectsOnlyStatus,
-                    providers.findFor(examination, defect), defect.noticeKind()))
+                    providers.findFor(examination, defect),
+                    defect.noticeKind()))
         .distinct()
         // The limit must not drop a real fault for one that a disk would remove, or for a notice.
-        .sorted(Comparator.comparing(ExaminationFault::provider).thenComparing(fault -> fault.is(NoticeKind.PLAIN)))
+        .sorted(
+            Comparator.comparing(ExaminationFault::provider)
+                .thenComparing(fault -> fault.is(NoticeKind.PLAIN)))
         .limit(MAX_FAULTS)
         .toList();
   }

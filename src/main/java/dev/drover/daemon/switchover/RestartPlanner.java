@@ -38,7 +38,8 @@ public final class RestartPlanner {
   /** The present moves and bans. */
   private final List<ConfigurationOverride> stored;
 
-  public RestartPlanner(LiveCluster cluster, SwitchoverJudge judge, List<ConfigurationOverride> stored) {
+  public RestartPlanner(
+      LiveCluster cluster, SwitchoverJudge judge, List<ConfigurationOverride> stored) {
     this.cluster = cluster;
     this.judge = judge;
     this.stored = stored;
@@ -53,7 +54,8 @@ public final class RestartPlanner {
    * @param effect its steps, for people
    * @param preview the same for programs
    */
-  public record Accepted(String service, RestartRecord record, String effect, ChangePreview preview) implements Verdict {}
+  public record Accepted(String service, RestartRecord record, String effect, ChangePreview preview)
+      implements Verdict {}
 
   /** A restart that must not begin. The reason may end with a hint. */
   public record Rejected(String reason) implements Verdict {}
@@ -64,11 +66,13 @@ public final class RestartPlanner {
   /** Judges a request. */
   public Verdict plan(BeginRestart request) {
     ClusterState state = judge.stateWith(List.of());
-    SwitchedService service = SwitchedService.find(judge.plan(state).decision(), request.resource()).orElse(null);
+    SwitchedService service =
+        SwitchedService.find(judge.plan(state).decision(), request.resource()).orElse(null);
     if (service == null) {
       return new NotRolling();
     }
-    if (stored.stream().anyMatch(each -> each.isRestart() && each.target().equals(service.name()))) {
+    if (stored.stream()
+        .anyMatch(each -> each.isRestart() && each.target().equals(service.name()))) {
       return new Rejected(
           "%s is already being restarted%nhint: wait for that, or cancel it with `drover resource clear %s`"
               .formatted(service.name(), ShellCommand.quote(service.name())));
@@ -78,18 +82,21 @@ public final class RestartPlanner {
     }
     if (!service.isAtRest() || isSwitchedOver(service, stored)) {
       return new Rejected(
-          "%s is about to change%nhint: see `drover status`, and run `drover cluster wait` first".formatted(service.name()));
+          "%s is about to change%nhint: see `drover status`, and run `drover cluster wait` first"
+              .formatted(service.name()));
     }
     RestartRecord record = createRecord(service, request);
     Optional<String> risk =
         request.isForced()
             ? Optional.empty()
-            : findFailedExamination(service, record).or(() -> findFailedInstance(service, record, state));
+            : findFailedExamination(service, record)
+                .or(() -> findFailedInstance(service, record, state));
     return risk.<Verdict>map(Rejected::new).orElseGet(() -> predict(service, record));
   }
 
   static boolean isSwitchedOver(SwitchedService service, List<ConfigurationOverride> overrides) {
-    return SwitchoverId.findAll(overrides).stream().anyMatch(id -> id.resource().equals(service.name()));
+    return SwitchoverId.findAll(overrides).stream()
+        .anyMatch(id -> id.resource().equals(service.name()));
   }
 
   /**
@@ -105,15 +112,21 @@ public final class RestartPlanner {
             .map(ResourceAssessment::baseName)
             .toList()
             .containsAll(primitives)
-        && SignerConfig.in(state.configuration()).stream().noneMatch(signer -> primitives.contains(signer.resource()))
+        && SignerConfig.in(state.configuration()).stream()
+            .noneMatch(signer -> primitives.contains(signer.resource()))
         && promoted.size() == 1
-        && service.resource().primitives().noneMatch(each -> each.failed() && each.activeOn().containsAll(promoted));
+        && service
+            .resource()
+            .primitives()
+            .noneMatch(each -> each.failed() && each.activeOn().containsAll(promoted));
   }
 
   private RestartRecord createRecord(SwitchedService service, BeginRestart request) {
     String primary = service.presentNodes().get(0);
     List<String> standbys =
-        service.resource().primitives()
+        service
+            .resource()
+            .primitives()
             .flatMap(each -> each.activeOn().stream())
             .filter(node -> !node.equals(primary))
             .distinct()
@@ -123,25 +136,34 @@ public final class RestartPlanner {
     return new RestartRecord(
         hosts,
         standbys.stream()
-            .filter(node -> judge.place(service, service.toBansExcept(node)).nextNodes().contains(node))
+            .filter(
+                node -> judge.place(service, service.toBansExcept(node)).nextNodes().contains(node))
             .toList(),
-        service.decision().assessment().nodes().stream().map(NodeAssessment::name).filter(node -> !hosts.contains(node)).toList(),
+        service.decision().assessment().nodes().stream()
+            .map(NodeAssessment::name)
+            .filter(node -> !hosts.contains(node))
+            .toList(),
         hosts.get(0),
         false,
         judge.now().toEpochMilli(),
         request.timeout().toMillis());
   }
 
-  private static Optional<String> findFailedExamination(SwitchedService service, RestartRecord record) {
+  private static Optional<String> findFailedExamination(
+      SwitchedService service, RestartRecord record) {
     return record.hosts().stream()
         .flatMap(service.decision().assessment().examinations()::obstaclesOn)
         .filter(fault -> service.primitiveNames().contains(fault.subject().resource()))
         .findFirst()
-        .map(fault -> "%s%nhint: repair that on %s, %s".formatted(fault.describe(), fault.node(), FORCE_HINT));
+        .map(
+            fault ->
+                "%s%nhint: repair that on %s, %s"
+                    .formatted(fault.describe(), fault.node(), FORCE_HINT));
   }
 
   /** After a restart has failed on the only standby, the next one would begin with the primary. */
-  private static Optional<String> findFailedInstance(SwitchedService service, RestartRecord record, ClusterState state) {
+  private static Optional<String> findFailedInstance(
+      SwitchedService service, RestartRecord record, ClusterState state) {
     if (record.hosts().size() > 1) {
       return Optional.empty();
     }
@@ -152,17 +174,28 @@ public final class RestartPlanner {
         .map(
             node ->
                 "%s has failed on %s and does not run there, so nothing shows that it would start again on %s%nhint: fix the cause and run `drover resource cleanup %s`, %s"
-                    .formatted(service.name(), node.name(), record.primary(), ShellCommand.quote(service.name()), FORCE_HINT));
+                    .formatted(
+                        service.name(),
+                        node.name(),
+                        record.primary(),
+                        ShellCommand.quote(service.name()),
+                        FORCE_HINT));
   }
 
   private static boolean hasFailed(SwitchedService service, NodeState node) {
     return FailCount.read(node.attributes(), InstanceName::primitiveOf).entrySet().stream()
-        .anyMatch(each -> service.primitiveNames().contains(each.getKey()) && each.getValue().count().isPositive());
+        .anyMatch(
+            each ->
+                service.primitiveNames().contains(each.getKey())
+                    && each.getValue().count().isPositive());
   }
 
   /** Simulates the stop on each host, and what stays down after it. */
   private Verdict predict(SwitchedService service, RestartRecord record) {
-    List<String> lines = new ArrayList<>(List.of("The cluster restarts one instance at a time, and stops at the first failure:"));
+    List<String> lines =
+        new ArrayList<>(
+            List.of(
+                "The cluster restarts one instance at a time, and stops at the first failure:"));
     Set<String> disturbed = new LinkedHashSet<>();
     Set<Outage> outages = new LinkedHashSet<>();
     String uncertainty = null;
@@ -177,21 +210,30 @@ public final class RestartPlanner {
       List<String> affected = ChangeEffect.of(stop).preview().disturbed();
       disturbed.addAll(affected);
       lines.add("  * " + describe(service, step, affected));
-      ForecastSummary end = ChangeEffect.of(cluster.createForecaster(judge.now()).afterUndoneChange(changed)).forecast();
+      ForecastSummary end =
+          ChangeEffect.of(cluster.createForecaster(judge.now()).afterUndoneChange(changed))
+              .forecast();
       // That forecast lets the role move, which the restart does not.
       end.outages().stream().filter(outage -> !outage.isTargetUnfit()).forEach(outages::add);
       uncertainty = uncertainty == null ? end.uncertainty() : uncertainty;
     }
-    List<String> warnings = outages.stream().map(outage -> "warning: " + outage.describe()).toList();
+    List<String> warnings =
+        outages.stream().map(outage -> "warning: " + outage.describe()).toList();
     lines.addAll(warnings);
     return new Accepted(
         service.name(),
         record,
         String.join("\n", lines),
-        new ChangePreview(true, List.copyOf(disturbed), warnings, List.of(), new ForecastSummary(List.copyOf(outages), uncertainty, null)));
+        new ChangePreview(
+            true,
+            List.copyOf(disturbed),
+            warnings,
+            List.of(),
+            new ForecastSummary(List.copyOf(outages), uncertainty, null)));
   }
 
-  private static Optional<String> findObstacle(SwitchedService service, RestartRecord step, ChangeForecast stop) {
+  private static Optional<String> findObstacle(
+      SwitchedService service, RestartRecord step, ChangeForecast stop) {
     Optional<String> hold =
         stop.newDefeats().stream()
             .filter(request -> request.concerns(service.primitiveNames()))
@@ -199,7 +241,10 @@ public final class RestartPlanner {
             .map(DefeatedRequest::sentence);
     boolean keepsPrimary =
         service.primitiveNames().stream()
-            .anyMatch(name -> stop.expected().roles().getOrDefault(name, Map.of()).get(step.primary()) == Role.PROMOTED);
+            .anyMatch(
+                name ->
+                    stop.expected().roles().getOrDefault(name, Map.of()).get(step.primary())
+                        == Role.PROMOTED);
     if (hold.isPresent() || step.isAtPrimary() || keepsPrimary) {
       return hold;
     }
@@ -208,9 +253,14 @@ public final class RestartPlanner {
             .formatted(service.name(), step.primary(), step.node()));
   }
 
-  private static String describe(SwitchedService service, RestartRecord step, List<String> disturbed) {
+  private static String describe(
+      SwitchedService service, RestartRecord step, List<String> disturbed) {
     List<String> others =
-        disturbed.stream().map(InstanceName::primitiveOf).filter(name -> !service.primitiveNames().contains(name)).distinct().toList();
+        disturbed.stream()
+            .map(InstanceName::primitiveOf)
+            .filter(name -> !service.primitiveNames().contains(name))
+            .distinct()
+            .toList();
     String text = "Restart %s on %s".formatted(service.name(), step.node());
     if (step.isAtPrimary()) {
       text += ", and promote it there again";

@@ -40,7 +40,11 @@ public final class RestartSupervisor {
   private final Function<Awaited, Duration> timeWaited;
 
   private RestartSupervisor(
-      SwitchoverJudge judge, ConfigurationOverride override, ClusterState state, SwitchedService free, Function<Awaited, Duration> timeWaited) {
+      SwitchoverJudge judge,
+      ConfigurationOverride override,
+      ClusterState state,
+      SwitchedService free,
+      Function<Awaited, Duration> timeWaited) {
     this.judge = judge;
     this.override = override;
     this.record = Objects.requireNonNull(override.restartRecord());
@@ -55,18 +59,31 @@ public final class RestartSupervisor {
    * @param stored all present moves and bans
    */
   public static RestartStep advance(
-      SwitchoverJudge judge, ConfigurationOverride override, List<ConfigurationOverride> stored, Function<Awaited, Duration> timeWaited) {
+      SwitchoverJudge judge,
+      ConfigurationOverride override,
+      List<ConfigurationOverride> stored,
+      Function<Awaited, Duration> timeWaited) {
     RestartRecord record = override.restartRecord();
     ClusterState state = judge.stateWith(List.of(override.exactRemoval()));
     SwitchedService free =
-        SwitchedService.find(judge.plan(state).decision(), override.target()).filter(SwitchedService::isPromotable).orElse(null);
+        SwitchedService.find(judge.plan(state).decision(), override.target())
+            .filter(SwitchedService::isPromotable)
+            .orElse(null);
     if (record == null || free == null) {
-      String cause = record == null ? "a member of an older release has interrupted it" : "it is no longer a promotable clone";
+      String cause =
+          record == null
+              ? "a member of an older release has interrupted it"
+              : "it is no longer a promotable clone";
       String text = "the restart of %s has failed: %s".formatted(override.target(), cause);
-      return new RestartStep(new RestartProgress(record == null ? 0 : record.begunAt(), Stage.FAILED, text), Awaited.OPERATIONS, null);
+      return new RestartStep(
+          new RestartProgress(record == null ? 0 : record.begunAt(), Stage.FAILED, text),
+          Awaited.OPERATIONS,
+          null);
     }
     var supervisor = new RestartSupervisor(judge, override, state, free, timeWaited);
-    return RestartPlanner.isSwitchedOver(free, stored) ? supervisor.fail("a switchover has begun") : supervisor.advance();
+    return RestartPlanner.isSwitchedOver(free, stored)
+        ? supervisor.fail("a switchover has begun")
+        : supervisor.advance();
   }
 
   private RestartStep advance() {
@@ -91,7 +108,8 @@ public final class RestartSupervisor {
       if (failure.isPresent()) {
         return failure;
       }
-      if (state.status().findNode(node).filter(NodeState::belongsToCluster).isEmpty() || assessment().uncleanNodes().contains(node)) {
+      if (state.status().findNode(node).filter(NodeState::belongsToCluster).isEmpty()
+          || assessment().uncleanNodes().contains(node)) {
         return Optional.of(node + " is no longer online");
       }
     }
@@ -99,7 +117,9 @@ public final class RestartSupervisor {
         record.isAtPrimary()
             ? !List.of(record.primary()).containsAll(free.presentNodes())
             : !isPromotedOnPrimary();
-    return hasRoleLeft ? Optional.of("the promoted role has left " + record.primary()) : Optional.empty();
+    return hasRoleLeft
+        ? Optional.of("the promoted role has left " + record.primary())
+        : Optional.empty();
   }
 
   private RestartStep awaitStop() {
@@ -107,7 +127,9 @@ public final class RestartSupervisor {
       return proceed(record.afterStop());
     }
     return held().decision().explanation().defeatedRequests().stream()
-        .filter(request -> request.concerns(free.primitiveNames()) && record.node().equals(request.node()))
+        .filter(
+            request ->
+                request.concerns(free.primitiveNames()) && record.node().equals(request.node()))
         .findFirst()
         .map(DefeatedRequest::sentence)
         .map(this::fail)
@@ -116,33 +138,46 @@ public final class RestartSupervisor {
 
   private boolean runsAgain() {
     return free.runsProperlyOn(record.node())
-        && instancesOnNode().map(ResourceAssessment::baseName).toList().containsAll(free.primitiveNames());
+        && instancesOnNode()
+            .map(ResourceAssessment::baseName)
+            .toList()
+            .containsAll(free.primitiveNames());
   }
 
   private RestartStep awaitStart() {
     SwitchedService held = held();
-    boolean isPlaced = free.primitiveNames().stream().allMatch(name -> held.placedNodesOf(name).contains(record.node()));
+    boolean isPlaced =
+        free.primitiveNames().stream()
+            .allMatch(name -> held.placedNodesOf(name).contains(record.node()));
     return isPlaced || held.isHeldBackFrom(record.node())
         ? await(Awaited.OPERATIONS, record.describe(free.name()))
         : fail("it may no longer run on " + record.node());
   }
 
-  /** The watch lets the monitors notice a crash, and withdraw a score that dates from before the stop. */
+  /**
+   * The watch lets the monitors notice a crash, and withdraw a score that dates from before the
+   * stop.
+   */
   private RestartStep awaitStandby() {
     String node = record.node();
     TargetHealth health = healthOn(node);
     String running = "%s runs on %s".formatted(free.name(), node);
-    if (record.candidates().contains(node) && (health.findUnchecked().isPresent() || !couldBePromotedOn(node))) {
+    if (record.candidates().contains(node)
+        && (health.findUnchecked().isPresent() || !couldBePromotedOn(node))) {
       return await(Awaited.PROMOTION_SCORE, running + ", but could not be promoted there yet");
     }
-    if (timeWaited.apply(Awaited.END_OF_WATCH).compareTo(health.watchTime()) < 0 || !free.isAtRest()) {
-      return await(Awaited.END_OF_WATCH, running + ", and is watched for " + DurationFormat.format(health.watchTime()));
+    if (timeWaited.apply(Awaited.END_OF_WATCH).compareTo(health.watchTime()) < 0
+        || !free.isAtRest()) {
+      return await(
+          Awaited.END_OF_WATCH,
+          running + ", and is watched for " + DurationFormat.format(health.watchTime()));
     }
     return proceed(record.atNextHost());
   }
 
   private boolean couldBePromotedOn(String node) {
-    var changes = Stream.concat(Stream.of(override.exactRemoval()), free.toBansExcept(node).stream());
+    var changes =
+        Stream.concat(Stream.of(override.exactRemoval()), free.toBansExcept(node).stream());
     return judge.place(free, changes.toList()).nextNodes().contains(node);
   }
 
@@ -152,24 +187,36 @@ public final class RestartSupervisor {
       return end(Stage.COMPLETED, "the restart of %s is complete".formatted(free.name()));
     }
     SwitchedService held = held();
-    if (!isPromotedOnPrimary() && (held.nextNodes().equals(primary) || held.isHeldBackFrom(record.node()))) {
+    if (!isPromotedOnPrimary()
+        && (held.nextNodes().equals(primary) || held.isHeldBackFrom(record.node()))) {
       return await(Awaited.OPERATIONS, record.describe(free.name()));
     }
-    Duration limit = Collections.min(List.of(MAX_SCORE_WAIT, new PromotionScores(state, free.primitiveNames()).settlingTime()));
+    Duration limit =
+        Collections.min(
+            List.of(
+                MAX_SCORE_WAIT, new PromotionScores(state, free.primitiveNames()).settlingTime()));
     if (timeWaited.apply(Awaited.PROMOTION_SCORE).compareTo(limit) < 0) {
-      return await(Awaited.PROMOTION_SCORE, "%s runs on %s, and waits for its promotion score".formatted(free.name(), record.node()));
+      return await(
+          Awaited.PROMOTION_SCORE,
+          "%s runs on %s, and waits for its promotion score".formatted(free.name(), record.node()));
     }
     return fail(free.describeObstacle(record.node()).lines().findFirst().orElseThrow());
   }
 
   private RestartStep proceed(RestartRecord next) {
-    return new RestartStep(new RestartProgress(record.begunAt(), Stage.IN_PROGRESS, next.describe(free.name())), Awaited.OPERATIONS, next);
+    return new RestartStep(
+        new RestartProgress(record.begunAt(), Stage.IN_PROGRESS, next.describe(free.name())),
+        Awaited.OPERATIONS,
+        next);
   }
 
   private RestartStep await(Awaited awaited, String situation) {
     String text =
         InstanceProgress.findAll(state, assessment()).stream()
-            .filter(each -> each.node().equals(record.node()) && free.primitiveNames().contains(each.primitive()))
+            .filter(
+                each ->
+                    each.node().equals(record.node())
+                        && free.primitiveNames().contains(each.primitive()))
             .findFirst()
             .map(each -> situation + ": " + each.describe())
             .orElse(situation);
@@ -179,7 +226,8 @@ public final class RestartSupervisor {
     if (waited > record.timeoutMs() && !isWatching) {
       return endEarly(Stage.TIMED_OUT, "has timed out: " + text);
     }
-    return new RestartStep(new RestartProgress(record.begunAt(), Stage.IN_PROGRESS, text), awaited, null);
+    return new RestartStep(
+        new RestartProgress(record.begunAt(), Stage.IN_PROGRESS, text), awaited, null);
   }
 
   private RestartStep fail(String cause) {
@@ -187,16 +235,22 @@ public final class RestartSupervisor {
   }
 
   private RestartStep endEarly(Stage stage, String predicate) {
-    boolean isPrimaryUntouched = !record.isAtPrimary() && isPromotedOnPrimary() && free.runsProperlyOn(record.primary());
+    boolean isPrimaryUntouched =
+        !record.isAtPrimary() && isPromotedOnPrimary() && free.runsProperlyOn(record.primary());
     String consequence =
         isPrimaryUntouched
-            ? "the promoted instance on %s was not restarted, and still runs".formatted(record.primary())
+            ? "the promoted instance on %s was not restarted, and still runs"
+                .formatted(record.primary())
             : "the cluster recovers the service as usual, if necessary on another node";
-    return end(stage, "the restart of %s %s; %s%nhint: see `drover status`".formatted(free.name(), predicate, consequence));
+    return end(
+        stage,
+        "the restart of %s %s; %s%nhint: see `drover status`"
+            .formatted(free.name(), predicate, consequence));
   }
 
   private RestartStep end(Stage stage, String text) {
-    return new RestartStep(new RestartProgress(record.begunAt(), stage, text), Awaited.OPERATIONS, null);
+    return new RestartStep(
+        new RestartProgress(record.begunAt(), stage, text), Awaited.OPERATIONS, null);
   }
 
   private boolean isPromotedOnPrimary() {
@@ -218,9 +272,22 @@ public final class RestartSupervisor {
   /** Judges a host like the target of a switchover. A failed check counts by its failed monitor. */
   private TargetHealth healthOn(String node) {
     List<String> parts = free.primitiveNames().stream().sorted().toList();
-    var attributes = new TreeMap<>(state.status().findNode(node).map(NodeState::attributes).orElse(Map.of()));
+    var attributes =
+        new TreeMap<>(state.status().findNode(node).map(NodeState::attributes).orElse(Map.of()));
     return new TargetHealth(
-        new SwitchoverRecord(node, node, record.begunAt(), 0, parts, parts, List.of(), attributes, null, true, null, null),
+        new SwitchoverRecord(
+            node,
+            node,
+            record.begunAt(),
+            0,
+            parts,
+            parts,
+            List.of(),
+            attributes,
+            null,
+            true,
+            null,
+            null),
         state,
         free.decision());
   }

@@ -240,7 +240,8 @@ public final class SwitchoverPlanner {
     Forecast prediction = forecast.expected();
     List<String> outages = prediction.outages().stream().map(Outage::describe).toList();
     Optional<String> obstacle =
-        findReportedObstacle(prediction).or(() -> findObstacle(service, target, overrides, prediction))
+        findReportedObstacle(prediction)
+            .or(() -> findObstacle(service, target, overrides, prediction))
             .or(() -> findFailedExamination(target, prediction));
     if (obstacle.isPresent()) {
       return new Rejected(obstacle.get());
@@ -294,7 +295,10 @@ public final class SwitchoverPlanner {
     return prediction
         .ignoredSwitchoverObstacles()
         .findFirst()
-        .map(fault -> fault.describe() + "\nhint: remove that cause or wait until it has ended, and run the command again");
+        .map(
+            fault ->
+                fault.describe()
+                    + "\nhint: remove that cause or wait until it has ended, and run the command again");
   }
 
   /** This includes the services that would move along. */

@@ -1,10 +1,10 @@
 package dev.drover.daemon.switchover;
 
-import dev.drover.protocol.SwitchoverProgress.Stage;
 import dev.drover.model.status.ExaminationFault;
 import dev.drover.protocol.SwitchoverId;
 import dev.drover.protocol.SwitchoverProgress;
 import dev.drover.protocol.SwitchoverProgress.Phase;
+import dev.drover.protocol.SwitchoverProgress.Stage;
 import dev.drover.state.ConfigurationOverride;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,8 +32,10 @@ public record SwitchoverStep(
 
   /** Returns the step that prolongs the watch until the agents say that the service serves. */
   public static SwitchoverStep awaitingService(SwitchoverId id) {
-    String text = "%s has moved to %s, and is watched until it serves".formatted(id.resource(), id.node());
-    return new SwitchoverStep(new SwitchoverProgress(Stage.MOVING, text, Phase.WATCHING), List.of(), true);
+    String text =
+        "%s has moved to %s, and is watched until it serves".formatted(id.resource(), id.node());
+    return new SwitchoverStep(
+        new SwitchoverProgress(Stage.MOVING, text, Phase.WATCHING), List.of(), true);
   }
 
   /** Returns the end of a switchover after which an agent keeps reporting an outage. */

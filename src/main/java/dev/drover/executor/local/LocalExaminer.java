@@ -1,6 +1,5 @@
 package dev.drover.executor.local;
 
-import dev.drover.model.status.NoticeKind;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.Examiner;
@@ -26,6 +25,7 @@ import dev.drover.model.plan.Examination;
 import dev.drover.model.plan.ExaminationResult;
 import dev.drover.model.plan.ExaminationResult.Defect;
 import dev.drover.model.status.ExaminationSubject;
+import dev.drover.model.status.NoticeKind;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
@@ -181,7 +181,9 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
     }
     Secrets secrets = Secrets.of(secretFiles.parameters());
     for (NoticeKind kind : NoticeKind.values()) {
-      answer.output().lines()
+      answer
+          .output()
+          .lines()
           .filter(line -> line.startsWith(kind.prefix()))
           .map(line -> secrets.maskText(line.substring(kind.prefix().length())))
           .forEach(text -> defects.add(Defect.ofNotice(kind, text)));

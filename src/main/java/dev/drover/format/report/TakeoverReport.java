@@ -1,7 +1,7 @@
 package dev.drover.format.report;
 
-import dev.drover.model.plan.JudgedExaminations;
 import dev.drover.format.ShellCommand;
+import dev.drover.model.plan.JudgedExaminations;
 import dev.drover.model.problem.Remedy;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterReadiness;
@@ -35,7 +35,9 @@ final class TakeoverReport {
             service ->
                 groups.computeIfAbsent(keyOf(service), first -> new ArrayList<>()).add(service));
     // An operator must first repair what keeps the cluster from being ready.
-    boolean mayAdvise = readiness.verdict() != ClusterReadiness.Verdict.NOT_READY && examinations.reportsOnServing().findAny().isEmpty();
+    boolean mayAdvise =
+        readiness.verdict() != ClusterReadiness.Verdict.NOT_READY
+            && examinations.reportsOnServing().findAny().isEmpty();
     StringBuilder text = new StringBuilder();
     groups.values().stream()
         .limit(MAX_PARAGRAPHS)

@@ -2,7 +2,10 @@ package dev.drover.model.config;
 
 import java.util.stream.Stream;
 
-/** Lists the location constraints that a switchover adds beside the move that was requested, and those of a rolling restart. */
+/**
+ * Lists the location constraints that a switchover adds beside the move that was requested, and
+ * those of a rolling restart.
+ */
 public enum SwitchoverConstraint {
   /** Lets a service that fails on the target prefer its former node to a third one. */
   WAY_BACK("back"),

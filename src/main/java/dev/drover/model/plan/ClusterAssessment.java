@@ -1,7 +1,7 @@
 package dev.drover.model.plan;
 
-import dev.drover.model.Role;
 import dev.drover.model.ResourceKind;
+import dev.drover.model.Role;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.RemedyKind;
 import java.util.List;
@@ -46,7 +46,13 @@ public record ClusterAssessment(
   /** Returns this assessment with other failed examinations. */
   public ClusterAssessment withExaminations(JudgedExaminations judged) {
     return new ClusterAssessment(
-        quorate, management, nodes, resources, nodeProblems, pacemakerConflicts, judged.withReportsOnlyOf(this::serves));
+        quorate,
+        management,
+        nodes,
+        resources,
+        nodeProblems,
+        pacemakerConflicts,
+        judged.withReportsOnlyOf(this::serves));
   }
 
   /** Whether a primitive is promoted on a node, or is active there if it has no such role. */

@@ -1,8 +1,8 @@
 package dev.drover.model.plan;
 
-import org.jspecify.annotations.Nullable;
 import dev.drover.model.status.NoticeKind;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a node has found in one examination.
@@ -22,9 +22,14 @@ public record ExaminationResult(List<Defect> defects, String assumption, boolean
    * @param noticeKind what an agent means by its notice; null for a plain one
    */
   public record Defect(
-      String reason, List<MissingFile> missingFiles, boolean lacksInterface, boolean notice, @Nullable NoticeKind noticeKind) {
+      String reason,
+      List<MissingFile> missingFiles,
+      boolean lacksInterface,
+      boolean notice,
+      @Nullable NoticeKind noticeKind) {
     /** Creates a defect that is no special kind of notice. */
-    public Defect(String reason, List<MissingFile> missingFiles, boolean lacksInterface, boolean notice) {
+    public Defect(
+        String reason, List<MissingFile> missingFiles, boolean lacksInterface, boolean notice) {
       this(reason, missingFiles, lacksInterface, notice, null);
     }
 

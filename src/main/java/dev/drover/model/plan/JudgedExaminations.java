@@ -1,7 +1,5 @@
 package dev.drover.model.plan;
 
-import java.util.function.BiPredicate;
-import dev.drover.model.status.NoticeKind;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.fact.ExaminationKind;
 import dev.drover.model.problem.ProblemId;
@@ -9,8 +7,10 @@ import dev.drover.model.problem.Remedy;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ExaminationFault;
 import dev.drover.model.status.ExaminationSubject;
+import dev.drover.model.status.NoticeKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,10 +41,15 @@ public record JudgedExaminations(List<JudgedFault> faults) {
       String cause = describe();
       String resource = subject().resource();
       if (fault.is(NoticeKind.OUTAGE)) {
-        return ClusterProblem.error(ProblemId.RESOURCE_NOT_SERVING, resource, cause, RemedyKind.REMOVE_CAUSE.of(resource));
+        return ClusterProblem.error(
+            ProblemId.RESOURCE_NOT_SERVING, resource, cause, RemedyKind.REMOVE_CAUSE.of(resource));
       }
       if (fault.is(NoticeKind.SWITCHOVER_OBSTACLE)) {
-        return ClusterProblem.warning(ProblemId.SWITCHOVER_OBSTACLE, resource, cause, RemedyKind.REMOVE_SWITCHOVER_OBSTACLE.of());
+        return ClusterProblem.warning(
+            ProblemId.SWITCHOVER_OBSTACLE,
+            resource,
+            cause,
+            RemedyKind.REMOVE_SWITCHOVER_OBSTACLE.of());
       }
       if (fault.isNotice()) {
         return ClusterProblem.warning(ProblemId.EXAMINATION_NOTICE, resource, cause, Remedy.NONE);
@@ -61,10 +66,12 @@ public record JudgedExaminations(List<JudgedFault> faults) {
     public String describe() {
       ExaminationSubject subject = subject();
       if (fault.is(NoticeKind.OUTAGE)) {
-        return "%s runs on %s, but does not serve: %s".formatted(subject.resource(), node, fault.describe());
+        return "%s runs on %s, but does not serve: %s"
+            .formatted(subject.resource(), node, fault.describe());
       }
       if (fault.is(NoticeKind.SWITCHOVER_OBSTACLE)) {
-        return "%s on %s is not ready for a switchover: %s".formatted(subject.resource(), node, fault.describe());
+        return "%s on %s is not ready for a switchover: %s"
+            .formatted(subject.resource(), node, fault.describe());
       }
       if (fault.isNotice()) {
         return "%s on %s needs attention: %s".formatted(subject.resource(), node, fault.describe());
@@ -113,7 +120,8 @@ public record JudgedExaminations(List<JudgedFault> faults) {
         faults.stream()
             .map(
                 each ->
-                    each.fault.concernsServing() && !serves.test(each.subject().resource(), each.node)
+                    each.fault.concernsServing()
+                            && !serves.test(each.subject().resource(), each.node)
                         ? new JudgedFault(each.node, each.fault, false, false, each.excuse)
                         : each)
             .toList());

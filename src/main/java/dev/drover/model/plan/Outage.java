@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param isTargetUnfit whether it is started on a node where it is not expected to work
  * @param isDoubtful true if it only may be down; otherwise null
  */
-public record Outage(String service, String cause, boolean isTargetUnfit, @Nullable Boolean isDoubtful) {
+public record Outage(
+    String service, String cause, boolean isTargetUnfit, @Nullable Boolean isDoubtful) {
   public Outage(String service, String cause, boolean isTargetUnfit) {
     this(service, cause, isTargetUnfit, null);
   }

@@ -77,7 +77,18 @@ public record SubjectExplanation(
   /** Returns a copy with further sentences after the answer, and with other advice. */
   public SubjectExplanation followedBy(String more, List<Remedy> newAdvice) {
     return new SubjectExplanation(
-        subject, sentence + " " + more, detail, goal, changes, proof, newAdvice, nodes, causes, parts, scoreRules, history);
+        subject,
+        sentence + " " + more,
+        detail,
+        goal,
+        changes,
+        proof,
+        newAdvice,
+        nodes,
+        causes,
+        parts,
+        scoreRules,
+        history);
   }
 
   /** Lists what changes can achieve for the subject. */

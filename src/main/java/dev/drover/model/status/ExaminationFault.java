@@ -1,11 +1,11 @@
 package dev.drover.model.status;
 
-import org.jspecify.annotations.Nullable;
 import dev.drover.model.fact.ExaminationKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fault that an examination has found, as the state of its node records it.
@@ -16,11 +16,16 @@ import java.util.stream.Stream;
  * @param noticeKind what an agent means by its notice; null for a plain one
  */
 public record ExaminationFault(
-    ExaminationSubject subject, String reason, boolean isNotice, String provider, @Nullable NoticeKind noticeKind) {
+    ExaminationSubject subject,
+    String reason,
+    boolean isNotice,
+    String provider,
+    @Nullable NoticeKind noticeKind) {
   private static final int FIELDS = 6;
 
   /** Creates a fault that is no special kind of notice. */
-  public ExaminationFault(ExaminationSubject subject, String reason, boolean isNotice, String provider) {
+  public ExaminationFault(
+      ExaminationSubject subject, String reason, boolean isNotice, String provider) {
     this(subject, reason, isNotice, provider, null);
   }
 
@@ -48,7 +53,11 @@ public record ExaminationFault(
               ExaminationKind.valueOf(fields.get(0)), fields.get(1), fields.get(2));
       return Optional.of(
           new ExaminationFault(
-              subject, fields.get(3), Boolean.parseBoolean(fields.get(4)), fields.get(5), parseKind(fields)));
+              subject,
+              fields.get(3),
+              Boolean.parseBoolean(fields.get(4)),
+              fields.get(5),
+              parseKind(fields)));
     } catch (IllegalArgumentException unknown) {
       return Optional.empty();
     }
@@ -56,7 +65,10 @@ public record ExaminationFault(
 
   private static @Nullable NoticeKind parseKind(List<String> fields) {
     String name = fields.size() > FIELDS ? fields.get(FIELDS) : "";
-    return Stream.of(NoticeKind.values()).filter(kind -> kind.name().equals(name)).findFirst().orElse(null);
+    return Stream.of(NoticeKind.values())
+        .filter(kind -> kind.name().equals(name))
+        .findFirst()
+        .orElse(null);
   }
 
   static String toFlag(List<ExaminationFault> faults) {

@@ -1,6 +1,5 @@
 package dev.drover.simulator.forecast;
 
-import dev.drover.model.status.NoticeKind;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.model.Role;
@@ -17,6 +16,7 @@ import dev.drover.model.plan.PlannedChange;
 import dev.drover.model.plan.TimedWaits;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.NoticeKind;
 import dev.drover.model.task.Task;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.DecisionRound;

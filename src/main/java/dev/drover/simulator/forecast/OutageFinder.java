@@ -47,10 +47,15 @@ public final class OutageFinder {
     return outages;
   }
 
-  private static Optional<Outage> findSwitchoverObstacle(ResourceConfig service, Forecast forecast) {
+  private static Optional<Outage> findSwitchoverObstacle(
+      ResourceConfig service, Forecast forecast) {
     return forecast
         .ignoredSwitchoverObstacles()
-        .filter(each -> service.selfAndDescendants().anyMatch(part -> part.id().equals(each.subject().resource())))
+        .filter(
+            each ->
+                service
+                    .selfAndDescendants()
+                    .anyMatch(part -> part.id().equals(each.subject().resource())))
         .findFirst()
         .map(obstacle -> new Outage(service.id(), obstacle.describe(), true, true));
   }

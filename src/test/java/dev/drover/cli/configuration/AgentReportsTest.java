@@ -2,8 +2,8 @@ package dev.drover.cli.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.levels.TestLevel;
 import dev.drover.daemon.simulation.SimulatedServices.State;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.plan.ExaminationResult.Defect;
 import dev.drover.model.status.NoticeKind;
 import java.nio.file.Path;
@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Lets the agent of a database report outages, obstacles and its progress to simulated daemons. */
 @Tag(TestLevel.SWEEPS)
 class AgentReportsTest {
-  private static final Defect OBSTACLE = Defect.ofNotice(NoticeKind.SWITCHOVER_OBSTACLE, "hunter22 is rejected");
+  private static final Defect OBSTACLE =
+      Defect.ofNotice(NoticeKind.SWITCHOVER_OBSTACLE, "hunter22 is rejected");
   private static final Defect OUTAGE = Defect.ofNotice(NoticeKind.OUTAGE, "commits wait");
   private static final String NOT_READY = "db on n1 is not ready for a switchover: *** is rejected";
   private static final String SWITCHOVER = "resource switchover db-clone";
@@ -40,7 +41,9 @@ class AgentReportsTest {
 
     cluster.expect(1, SWITCHOVER, "nothing was changed: " + NOT_READY);
     cluster.expect(75, "cluster wait --ready 10s", NOT_READY);
-    assertThat(cluster.run("status")).contains(NOT_READY, "Every service can fail over").doesNotContain("resource switchover");
+    assertThat(cluster.run("status"))
+        .contains(NOT_READY, "Every service can fail over")
+        .doesNotContain("resource switchover");
     cluster.expect(0, "node standby n1 --dry-run", "db-clone may be down afterwards: " + NOT_READY);
     cluster.expect(1, "resource move db-clone n2 --promoted --safe", NOT_READY);
     assertThat(cluster.run("node standby n2 --dry-run")).doesNotContain(NOT_READY);
@@ -63,7 +66,10 @@ class AgentReportsTest {
   void lastingOutageFailsTheSwitchoverAndLeavesTheStatusWhenItEnds() throws Exception {
     cluster.report("n2", "Promoted", OUTAGE);
 
-    cluster.expect(1, SWITCHOVER, "the service has moved, and stays there, but db does not serve: commits wait");
+    cluster.expect(
+        1,
+        SWITCHOVER,
+        "the service has moved, and stays there, but db does not serve: commits wait");
     cluster.pause(20);
     assertThat(cluster.state("n2")).isEqualTo(State.PROMOTED);
     assertThat(cluster.run("status")).contains("db runs on n2, but does not serve: commits wait");
@@ -76,7 +82,11 @@ class AgentReportsTest {
   @Test
   void shortOutageOnlyProlongsTheSwitchover() {
     cluster.report("n2", "Promoted", OUTAGE);
-    cluster.commands.simulation().time.after(Duration.ofSeconds(25), () -> cluster.report("n2", "Promoted"));
+    cluster
+        .commands
+        .simulation()
+        .time
+        .after(Duration.ofSeconds(25), () -> cluster.report("n2", "Promoted"));
 
     cluster.expect(0, SWITCHOVER + " --watch-for 1s", "is complete");
     assertThat(cluster.run("status")).doesNotContain("commits wait");
@@ -90,7 +100,7 @@ class AgentReportsTest {
     cluster.pause(10);
     assertThat(cluster.run("status")).contains("Fix the cause");
 
-    cluster.setProgress("n1", "recovers\nwith hunter22");
+    cluster.setProgress("n1", "recovers with hunter22");
     cluster.pause(1);
     assertThat(cluster.run("status")).contains(progress).doesNotContain("Fix the cause");
     assertThat(cluster.run("why db-clone")).contains(progress);

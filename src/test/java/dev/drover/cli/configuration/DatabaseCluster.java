@@ -81,8 +81,22 @@ final class DatabaseCluster implements AutoCloseable {
 
   /** Sets the private attribute with the progress of an instance, as its agent would. */
   void setProgress(String node, String text) {
-    machine(node).process().toolHandler.handleRequest(
-        Map.of("do", "set", "scope", "transient", "private", "yes", "name", "progress-db", "value", text), response -> {});
+    machine(node)
+        .process()
+        .toolHandler
+        .handleRequest(
+            Map.of(
+                "do",
+                "set",
+                "scope",
+                "transient",
+                "private",
+                "yes",
+                "name",
+                "progress-db",
+                "value",
+                text),
+            response -> assertThat(response.exitCode()).as(response.toString()).isZero());
   }
 
   void pause(int seconds) throws InterruptedIOException {

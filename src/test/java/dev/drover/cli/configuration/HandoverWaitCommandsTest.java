@@ -43,6 +43,18 @@ class HandoverWaitCommandsTest {
   }
 
   @Test
+  void instancesOfASignerRestartTogether() throws Exception {
+    try (CommandCluster cluster = CommandCluster.withSimulatedAgents(ROLES, folder)) {
+      cluster.start();
+      assertThat(run(cluster, "config apply --force --wait=3min " + ROLES)).contains("(Promoted)");
+
+      assertThat(run(cluster, "resource restart validators --dry-run"))
+          .startsWith("0\n")
+          .doesNotContain("one instance at a time");
+    }
+  }
+
+  @Test
   void firstConfigurationFailsIfNoInstanceIsPromoted() throws Exception {
     try (CommandCluster cluster = CommandCluster.withSimulatedAgents(ROLES, folder)) {
       cluster.start();

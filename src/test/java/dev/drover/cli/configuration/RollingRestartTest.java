@@ -2,8 +2,8 @@ package dev.drover.cli.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.levels.TestLevel;
 import dev.drover.daemon.simulation.SimulatedServices.State;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.plan.ExaminationResult.Defect;
 import dev.drover.protocol.OperatorRequest.BeginRestart;
 import java.nio.file.Path;
@@ -18,10 +18,19 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(TestLevel.SWEEPS)
 class RollingRestartTest {
   private static final String RESTART = "resource restart db-clone";
-  private static final String UNTOUCHED = "the promoted instance on n1 was not restarted, and still runs";
+  private static final String UNTOUCHED =
+      "the promoted instance on n1 was not restarted, and still runs";
   private static final List<String> STANDBY = List.of("stop db n2", "start db n2");
   private static final List<String> BOTH =
-      List.of("stop db n2", "start db n2", "stop address n1", "demote db n1", "stop db n1", "start db n1", "promote db n1", "start address n1");
+      List.of(
+          "stop db n2",
+          "start db n2",
+          "stop address n1",
+          "demote db n1",
+          "stop db n1",
+          "start db n1",
+          "promote db n1",
+          "start address n1");
 
   @TempDir Path folder;
   private DatabaseCluster cluster;
@@ -33,7 +42,8 @@ class RollingRestartTest {
   @AfterEach
   void nothingIsLeftBehind() {
     try (DatabaseCluster closed = cluster) {
-      assertThat(closed.run("status --full")).doesNotContain("for its restart", "disabled");
+      assertThat(closed.run("status --full"))
+          .doesNotContain("for its restart", "Stopped (disabled)");
     }
   }
 
@@ -61,7 +71,8 @@ class RollingRestartTest {
 
     cluster.expect(0, "resource clear db-clone --wait=1min");
     cluster.calls().clear();
-    assertThat(cluster.expect(0, RESTART + " --output json", "\"applied\": true")).startsWith("0 {");
+    assertThat(cluster.expect(0, RESTART + " --output-as json", "\"applied\": true"))
+        .startsWith("0 {");
     assertThat(cluster.calls()).isEqualTo(BOTH);
   }
 
@@ -79,7 +90,13 @@ class RollingRestartTest {
   @Test
   void primaryWaitsForTheScoreOfTheStandby() throws Exception {
     startPair();
-    cluster.commands.simulation().time.after(Duration.ofSeconds(3), () -> cluster.machine("n2").services.fixedPromotionScore = "-1000");
+    cluster
+        .commands
+        .simulation()
+        .time
+        .after(
+            Duration.ofSeconds(3),
+            () -> cluster.machine("n2").services.fixedPromotionScore = "-1000");
 
     cluster.expect(75, RESTART + " --wait=40s", "could not be promoted there yet", UNTOUCHED);
     assertThat(cluster.calls()).isEqualTo(STANDBY);

@@ -11,6 +11,7 @@ import dev.drover.model.fact.ExaminationKind;
 import dev.drover.model.plan.Examination;
 import dev.drover.model.plan.ExaminationResult.Defect;
 import dev.drover.model.status.ExaminationSubject;
+import dev.drover.model.status.NoticeKind;
 import dev.drover.model.task.Task;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,6 +70,22 @@ class LocalExaminerTest {
     assertThat(examine(ExaminationKind.VALIDATION, Map.of("password", "secret-file:" + secret)))
         .containsExactly(
             Defect.of("*** is wrong"), new Defect("validate-all saw ***", List.of(), true));
+  }
+
+  @Test
+  void outageAndObstacleAreNoticesForOlderMembers() throws IOException {
+    writeScript(
+        "resource.d/test/db",
+        """
+        #!/bin/sh
+        echo "drover-switchover-obstacle:$OCF_RESKEY_password is rejected"
+        echo "drover-outage:commits wait"
+        """);
+    assertThat(examine(ExaminationKind.VALIDATION, Map.of("password", "hunter22")))
+        .containsExactly(
+            Defect.ofNotice(NoticeKind.OUTAGE, "commits wait"),
+            Defect.ofNotice(NoticeKind.SWITCHOVER_OBSTACLE, "*** is rejected"))
+        .allMatch(Defect::notice);
   }
 
   @Test

@@ -12,8 +12,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Removes overrides that have expired or whose switchover or restart is over, while this member leads. The end
- * is in the replicated state, so that the next leader also knows it. On the event loop only.
+ * Removes overrides that have expired or whose switchover or restart is over, while this member
+ * leads. The end is in the replicated state, so that the next leader also knows it. On the event
+ * loop only.
  */
 public final class EndedOverrideRemover {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
@@ -37,7 +38,8 @@ public final class EndedOverrideRemover {
       NodeContext context,
       StoredConfiguration stored,
       BooleanSupplier isLeader,
-      SwitchoverFinisher switchovers, RestartFinisher restarts) {
+      SwitchoverFinisher switchovers,
+      RestartFinisher restarts) {
     this.context = context;
     this.stored = stored;
     this.isLeader = isLeader;

@@ -1,8 +1,5 @@
 package dev.drover.daemon.command.changes;
 
-import dev.drover.format.report.ProblemReport;
-import dev.drover.model.plan.JudgedExaminations.JudgedFault;
-import dev.drover.model.fact.ClusterProblem;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.StoredConfiguration;
@@ -10,8 +7,11 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.readiness.LiveCluster;
 import dev.drover.daemon.readiness.OutagePredictor;
 import dev.drover.daemon.readiness.ReadinessMonitor;
+import dev.drover.format.report.ProblemReport;
 import dev.drover.format.report.ReadinessReport;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.plan.JudgedExaminations.JudgedFault;
 import dev.drover.model.plan.Outage;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterState;
@@ -68,12 +68,18 @@ public final class ReadinessHandler {
             monitor.current(), ClusterReadiness.unknown(ClusterReadiness.Limitation.OUTDATED));
     // These prevent no failover, but whoever waits for readiness is about to plan a change.
     List<ClusterProblem> reports =
-        request.leader().clusterController().judgedExaminations().reportsOnServing().map(JudgedFault::toProblem).toList();
+        request
+            .leader()
+            .clusterController()
+            .judgedExaminations()
+            .reportsOnServing()
+            .map(JudgedFault::toProblem)
+            .toList();
     boolean isReady = readiness.verdict() == ClusterReadiness.Verdict.READY && reports.isEmpty();
     request.respond(
         CommandResponse.of(
             isReady ? CommandResponse.OK : CommandResponse.REJECTED,
-(reports.isEmpty() ? "" : ProblemReport.of(reports)) + ReadinessReport.of(readiness)));
+            (reports.isEmpty() ? "" : ProblemReport.of(reports)) + ReadinessReport.of(readiness)));
   }
 
   public void predictOutages(PredictOutages command, LeaderCommandContext request) {
@@ -149,10 +155,7 @@ public final class ReadinessHandler {
                 .add(each.service()));
     return servicesByCause.entrySet().stream()
         .limit(MAX_CAUSES)
-        .map(
-            cause ->
-                "%s %s"
-                    .formatted(ReadinessReport.join(cause.getValue()), cause.getKey()))
+        .map(cause -> "%s %s".formatted(ReadinessReport.join(cause.getValue()), cause.getKey()))
         .collect(Collectors.joining("\n"));
   }
 }

@@ -52,7 +52,11 @@ public final class RestartFinisher {
 
   private WeakReference<ActiveLeader> judgedBy = new WeakReference<>(null);
 
-  public RestartFinisher(NodeContext context, StoredConfiguration stored, LeadershipManager leadership, SwitchoverFinisher switchovers) {
+  public RestartFinisher(
+      NodeContext context,
+      StoredConfiguration stored,
+      LeadershipManager leadership,
+      SwitchoverFinisher switchovers) {
     this.context = context;
     this.stored = stored;
     this.leadership = leadership;
@@ -63,9 +67,12 @@ public final class RestartFinisher {
   /** Judges each restart in progress, if this member leads and decides. */
   void check() {
     List<ConfigurationOverride> locations = stored.locationOverrides();
-    List<ConfigurationOverride> running = locations.stream().filter(ConfigurationOverride::isRestart).toList();
+    List<ConfigurationOverride> running =
+        locations.stream().filter(ConfigurationOverride::isRestart).toList();
     ActiveLeader leader = leadership.activeLeader();
-    if (running.isEmpty() || leader == null || leader.clusterController().executionPolicy().isEmpty()) {
+    if (running.isEmpty()
+        || leader == null
+        || leader.clusterController().executionPolicy().isEmpty()) {
       return;
     }
     if (judgedBy.get() != leader) {
@@ -82,7 +89,9 @@ public final class RestartFinisher {
             step -> follow(leader, override, locations, step),
             failure -> {
               pending.remove(override.target());
-              context.logger().warn("restart of %s: %s".formatted(override.target(), failure.text()));
+              context
+                  .logger()
+                  .warn("restart of %s: %s".formatted(override.target(), failure.text()));
             });
       }
     }
@@ -96,7 +105,10 @@ public final class RestartFinisher {
   private Function<Awaited, Duration> timeWaited(ConfigurationOverride override) {
     Verdict last = verdicts.get(idOf(override));
     Instant now = now();
-    return awaited -> last != null && last.isSameWait(override, awaited) ? Duration.between(last.since, now) : Duration.ZERO;
+    return awaited ->
+        last != null && last.isSameWait(override, awaited)
+            ? Duration.between(last.since, now)
+            : Duration.ZERO;
   }
 
   /** Returns how far a restart has come. It has ended only once its override is gone. */
@@ -119,7 +131,11 @@ public final class RestartFinisher {
             "the restart may be incomplete: another command or an earlier leader has ended it\nhint: see `drover events`");
   }
 
-  private void follow(ActiveLeader leader, ConfigurationOverride override, List<ConfigurationOverride> locations, RestartStep step) {
+  private void follow(
+      ActiveLeader leader,
+      ConfigurationOverride override,
+      List<ConfigurationOverride> locations,
+      RestartStep step) {
     String clone = override.target();
     // A further step would revive a restart that an operator has cancelled meanwhile.
     if (!switchovers.isLeading(leader) || !stored.hasExactly(locations)) {
@@ -134,7 +150,10 @@ public final class RestartFinisher {
       return;
     }
     stored.changeOverrides(
-        List.of(next == null ? override.exactRemoval() : next.toOverride(clone, context.clock().instant())),
+        List.of(
+            next == null
+                ? override.exactRemoval()
+                : next.toOverride(clone, context.clock().instant())),
         EndedOverrideRemover.AUTHOR,
         response -> {
           pending.remove(clone);
@@ -142,7 +161,10 @@ public final class RestartFinisher {
             verdicts.remove(idOf(override));
           } else if (progress.hasEnded() && switchovers.isLeading(leader)) {
             String line = progress.text().lines().findFirst().orElseThrow();
-            leader.addEvent(progress.stage() == Stage.COMPLETED ? EventLine.info(line) : EventLine.problem(line));
+            leader.addEvent(
+                progress.stage() == Stage.COMPLETED
+                    ? EventLine.info(line)
+                    : EventLine.problem(line));
           }
         });
   }

@@ -29,7 +29,12 @@ public final class RestartHandler {
   private final RestartFinisher finisher;
 
   public RestartHandler(
-      NodeContext context, LiveClusterReader reader, StoredConfiguration stored, QueryThread thread, SwitchoverFinisher switchovers, RestartFinisher finisher) {
+      NodeContext context,
+      LiveClusterReader reader,
+      StoredConfiguration stored,
+      QueryThread thread,
+      SwitchoverFinisher switchovers,
+      RestartFinisher finisher) {
     this.context = context;
     this.reader = reader;
     this.stored = stored;
@@ -41,7 +46,9 @@ public final class RestartHandler {
   public void begin(BeginRestart command, LeaderCommandContext request) {
     Instant end = context.monotonicClock().instant().plus(ReadinessHandler.TIME_LIMIT);
     LiveCluster cluster =
-        reader.read(request.leader()).withCheck(LiveCluster.endingIf(() -> context.monotonicClock().instant().isAfter(end)));
+        reader
+            .read(request.leader())
+            .withCheck(LiveCluster.endingIf(() -> context.monotonicClock().instant().isAfter(end)));
     List<ConfigurationOverride> before = stored.locationOverrides();
     var planner = new RestartPlanner(cluster, switchovers.createJudge(request.leader()), before);
     thread.compute(
@@ -68,11 +75,17 @@ public final class RestartHandler {
     try {
       return planner.plan(command);
     } catch (CancellationException timeIsUp) {
-      return new Rejected("the simulation took longer than %d s%nhint: try again".formatted(ReadinessHandler.TIME_LIMIT.toSeconds()));
+      return new Rejected(
+          "the simulation took longer than %d s%nhint: try again"
+              .formatted(ReadinessHandler.TIME_LIMIT.toSeconds()));
     }
   }
 
-  private void carryOut(BeginRestart command, Accepted accepted, List<ConfigurationOverride> before, LeaderCommandContext request) {
+  private void carryOut(
+      BeginRestart command,
+      Accepted accepted,
+      List<ConfigurationOverride> before,
+      LeaderCommandContext request) {
     if (command.isSimulation()) {
       request.respond(accepted.preview().toResponse(accepted.effect()));
     } else if (!switchovers.isLeading(request.leader()) || !stored.hasExactly(before)) {
@@ -82,11 +95,15 @@ public final class RestartHandler {
           List.of(accepted.record().toOverride(accepted.service(), context.clock().instant())),
           request.requestedBy(),
           response ->
-              request.respond(response.succeeded() ? JsonResponse.of(finisher.progressOf(accepted.record().begunAt())) : response));
+              request.respond(
+                  response.succeeded()
+                      ? JsonResponse.of(finisher.progressOf(accepted.record().begunAt()))
+                      : response));
     }
   }
 
   private static void rejectAsOutdated(LeaderCommandContext request) {
-    request.reject("nothing was changed: the cluster has changed meanwhile\nhint: run the command again");
+    request.reject(
+        "nothing was changed: the cluster has changed meanwhile\nhint: run the command again");
   }
 }

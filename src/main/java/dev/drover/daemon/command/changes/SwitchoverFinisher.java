@@ -1,6 +1,5 @@
 package dev.drover.daemon.command.changes;
 
-import dev.drover.daemon.examination.ExaminationCoordinator;
 import dev.drover.controller.ClusterController;
 import dev.drover.controller.EventLine;
 import dev.drover.daemon.command.LeaderCommandContext;
@@ -8,6 +7,7 @@ import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.command.surveys.EndpointSurvey;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.examination.ExaminationCoordinator;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.rules.ClusterRules;
@@ -75,8 +75,9 @@ public final class SwitchoverFinisher {
       StoredConfiguration stored,
       ClusterRules rules,
       LeadershipManager leadership,
-      EndpointSurvey endpoints, ExaminationCoordinator examinations) {
- this.examinations = examinations;
+      EndpointSurvey endpoints,
+      ExaminationCoordinator examinations) {
+    this.examinations = examinations;
     this.endpoints = endpoints;
     this.context = context;
     this.stored = stored;
@@ -141,8 +142,11 @@ public final class SwitchoverFinisher {
     return watch.answers(record, configuration);
   }
 
-  /** Asks the agents once the service is up, and holds a success back until they say that it serves. */
-  private SwitchoverStep withOutages(SwitchoverId id, List<ConfigurationOverride> locations, SwitchoverStep step) {
+  /**
+   * Asks the agents once the service is up, and holds a success back until they say that it serves.
+   */
+  private SwitchoverStep withOutages(
+      SwitchoverId id, List<ConfigurationOverride> locations, SwitchoverStep step) {
     SwitchoverRecord record = id.selectOverrides(locations).get(0).switchoverRecord();
     boolean isSuccess = step.progress().stage() == Stage.COMPLETED;
     if (record == null || !(step.isServing() || isSuccess)) {
@@ -150,7 +154,8 @@ public final class SwitchoverFinisher {
       return step;
     }
     OutageWatch watch =
-        outageWatches.computeIfAbsent(id, first -> new OutageWatch(examinations, context.monotonicClock(), record));
+        outageWatches.computeIfAbsent(
+            id, first -> new OutageWatch(examinations, context.monotonicClock(), record));
     watch.ask();
     return isSuccess ? watch.confirm(id, step, context.currentTimeMillis() >= id.endsAt()) : step;
   }

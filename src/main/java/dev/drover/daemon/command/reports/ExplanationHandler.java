@@ -1,20 +1,20 @@
 package dev.drover.daemon.command.reports;
 
-import dev.drover.model.plan.ClusterAssessment;
-import dev.drover.model.plan.SubjectExplanation;
-import dev.drover.daemon.diagnosis.InstanceProgress;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.diagnosis.InstanceProgress;
 import dev.drover.daemon.pair.TwoMemberFailover;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.format.report.SubjectExplanationReport;
 import dev.drover.format.report.SubjectExplanationReport.ReportForm;
+import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionExplanation;
+import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ExplainSubject;
@@ -86,7 +86,7 @@ public final class ExplanationHandler {
     DecisionExplanation answers = decision.explanation().withFencingErrors(fencingErrors);
     return (command.form() == ReportForm.JSON ? answers : answers.inPlainWords(null, List.of()))
         .explainWithProof(command.subject())
-.map(explanation -> withProgress(explanation, state, decision.assessment()))
+        .map(explanation -> withProgress(explanation, state, decision.assessment()))
         .map(
             explanation ->
                 CommandResponse.ok(
@@ -103,7 +103,8 @@ public final class ExplanationHandler {
                         command.subject(), decision.assessment())));
   }
 
-  private static SubjectExplanation withProgress(SubjectExplanation explanation, ClusterState state, ClusterAssessment assessment) {
+  private static SubjectExplanation withProgress(
+      SubjectExplanation explanation, ClusterState state, ClusterAssessment assessment) {
     List<InstanceProgress> progress =
         InstanceProgress.findAll(state, assessment).stream()
             .filter(each -> each.concerns(explanation.subject(), assessment))

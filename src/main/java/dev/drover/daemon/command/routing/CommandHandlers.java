@@ -1,7 +1,5 @@
 package dev.drover.daemon.command.routing;
 
-import dev.drover.daemon.command.changes.RestartFinisher;
-import dev.drover.daemon.command.changes.RestartHandler;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.LogEntryAppender;
@@ -19,6 +17,8 @@ import dev.drover.daemon.command.changes.LocationCommandHandler;
 import dev.drover.daemon.command.changes.MigrationHandler;
 import dev.drover.daemon.command.changes.PreviewedRules;
 import dev.drover.daemon.command.changes.ReadinessHandler;
+import dev.drover.daemon.command.changes.RestartFinisher;
+import dev.drover.daemon.command.changes.RestartHandler;
 import dev.drover.daemon.command.changes.RulesUpdateHandler;
 import dev.drover.daemon.command.changes.SkipWaitHandler;
 import dev.drover.daemon.command.changes.SwitchoverFinisher;
@@ -138,12 +138,20 @@ final class CommandHandlers {
     readiness = new ReadinessHandler(context, dependencies.readiness(), stored, outageThread);
     EndpointSurvey endpoints = new EndpointSurvey(survey, context.node());
     SwitchoverFinisher finisher =
-        new SwitchoverFinisher(context, stored, rules, leadership, endpoints, dependencies.examinations());
+        new SwitchoverFinisher(
+            context, stored, rules, leadership, endpoints, dependencies.examinations());
     switchovers =
         new SwitchoverHandler(
             context, dependencies.readiness().reader(), stored, outageThread, finisher, endpoints);
     RestartFinisher restartFinisher = new RestartFinisher(context, stored, leadership, finisher);
-    restarts = new RestartHandler(context, dependencies.readiness().reader(), stored, outageThread, finisher, restartFinisher);
+    restarts =
+        new RestartHandler(
+            context,
+            dependencies.readiness().reader(),
+            stored,
+            outageThread,
+            finisher,
+            restartFinisher);
     migration = new MigrationHandler(dependencies, survey, stored, forecasts);
     exporter = new StateExporter(replicatedState, rules, queryThread);
     PrivateParameterSurvey privateParameters = new PrivateParameterSurvey(survey);
@@ -202,7 +210,8 @@ final class CommandHandlers {
             replicatedState,
             reachableNodes);
     agentCatalogue = new AgentCatalogueHandler(survey);
-    new EndedOverrideRemover(context, stored, () -> leadership.activeLeader() != null, finisher, restartFinisher)
+    new EndedOverrideRemover(
+            context, stored, () -> leadership.activeLeader() != null, finisher, restartFinisher)
         .start();
   }
 

@@ -1,7 +1,5 @@
 package dev.drover.daemon.command.routing;
 
-import dev.drover.protocol.OperatorRequest.ShowRestart;
-import dev.drover.protocol.OperatorRequest.BeginRestart;
 import dev.drover.daemon.command.LeaderHandler;
 import dev.drover.daemon.command.RequiredRoles;
 import dev.drover.daemon.command.agents.AgentToolHandler;
@@ -14,6 +12,7 @@ import dev.drover.protocol.MemberRequests;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.protocol.OperatorRequest.ApplyRules;
+import dev.drover.protocol.OperatorRequest.BeginRestart;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.protocol.OperatorRequest.CancelNodeChange;
 import dev.drover.protocol.OperatorRequest.ChangeLocation;
@@ -50,6 +49,7 @@ import dev.drover.protocol.OperatorRequest.ShowNodes;
 import dev.drover.protocol.OperatorRequest.ShowReadiness;
 import dev.drover.protocol.OperatorRequest.ShowRecordedRules;
 import dev.drover.protocol.OperatorRequest.ShowRecording;
+import dev.drover.protocol.OperatorRequest.ShowRestart;
 import dev.drover.protocol.OperatorRequest.ShowState;
 import dev.drover.protocol.OperatorRequest.ShowStatus;
 import dev.drover.protocol.OperatorRequest.ShowSwitchover;
@@ -165,7 +165,11 @@ final class CommandTable {
         BeginSwitchover::read,
         all -> all.examinations.beforeMove(all.switchovers::begin));
     onLeader(ShowSwitchover.VERB, OPERATE, ShowSwitchover::read, all -> all.switchovers::show);
-    onLeader(BeginRestart.VERB, OPERATE, BeginRestart::read, all -> all.examinations.beforeRestart(all.restarts::begin));
+    onLeader(
+        BeginRestart.VERB,
+        OPERATE,
+        BeginRestart::read,
+        all -> all.examinations.beforeRestart(all.restarts::begin));
     onLeader(ShowRestart.VERB, OPERATE, ShowRestart::read, all -> all.restarts::show);
     onLeader(RunChecks.class, OPERATE, all -> all.checkTrials::runConfigured);
     // The file can contain any command, and name any secret file.

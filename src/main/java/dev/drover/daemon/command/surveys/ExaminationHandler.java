@@ -1,6 +1,5 @@
 package dev.drover.daemon.command.surveys;
 
-import dev.drover.protocol.OperatorRequest.BeginRestart;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.LeaderHandler;
@@ -11,6 +10,7 @@ import dev.drover.model.status.ExaminationFault;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.MemberRequest.RecordDeviceTest;
 import dev.drover.protocol.OperatorRequest;
+import dev.drover.protocol.OperatorRequest.BeginRestart;
 import dev.drover.protocol.OperatorRequest.FenceNode;
 import dev.drover.protocol.OperatorRequest.PredictOutages;
 import dev.drover.protocol.OperatorRequest.ShowReadiness;
