@@ -4,12 +4,12 @@ import dev.drover.format.PrintableText;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.ClusterAssessment;
-import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.Remedy;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.OperationRecord;
 import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,28 +43,26 @@ public record InstanceProgress(
           continue;
         }
         String primitive = attribute.substring(ATTRIBUTE_PREFIX.length());
-        List<ResourceAssessment> instances =
-            assessment
-                .primitives()
-                .filter(each -> each.baseName().equals(primitive))
-                .filter(each -> each.activeOn().contains(node.name()))
-                .toList();
+        boolean isActive =
+            assessment.primitivesNamed(primitive).stream()
+                .anyMatch(each -> each.activeOn().contains(node.name()));
         String text = node.privateAttributes().getOrDefault(attribute, "");
-        if (!instances.isEmpty() && !text.isBlank()) {
+        if (isActive && !text.isBlank()) {
           found.add(
               new InstanceProgress(
-                  primitive,
-                  node.name(),
-                  toLine(text, state),
-                  instances.stream().anyMatch(InstanceProgress::isChanging)));
+                  primitive, node.name(), toLine(text, state), isChanging(primitive, node)));
         }
       }
     }
     return found;
   }
 
-  private static boolean isChanging(ResourceAssessment instance) {
-    return instance.pending() != null && instance.pending().task() != Task.MONITOR;
+  private static boolean isChanging(String primitive, NodeState node) {
+    return node.history().stream()
+        .filter(history -> history.primitive().equals(primitive))
+        .flatMap(history -> history.operations().stream())
+        .map(OperationRecord::runningTask)
+        .anyMatch(task -> task != null && task != Task.MONITOR);
   }
 
   private static String toLine(String text, ClusterState state) {

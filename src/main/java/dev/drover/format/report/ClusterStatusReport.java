@@ -59,7 +59,7 @@ public final class ClusterStatusReport {
     ClusterStatusReport report = new ClusterStatusReport(data);
     report.text.append(ReadinessReport.withProblems(data.problems(), readiness));
     if (readiness != null) {
-      report.text.append(TakeoverReport.of(readiness, data.assessment().examinations()));
+      report.text.append(TakeoverReport.of(readiness, data.problems()));
     }
     report.text.append('\n');
     report.text.append("Cluster name: ").append(data.cluster()).append('\n');

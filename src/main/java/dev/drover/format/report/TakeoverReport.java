@@ -1,7 +1,8 @@
 package dev.drover.format.report;
 
 import dev.drover.format.ShellCommand;
-import dev.drover.model.plan.JudgedExaminations;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.Remedy;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterReadiness;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** Writes when the services last ran on the nodes that would take them over. */
 final class TakeoverReport {
@@ -23,10 +25,17 @@ final class TakeoverReport {
   /** Services that have moved within this unit of time share a sentence. */
   private static final ChronoUnit SAME_TIME = ChronoUnit.HOURS;
 
+  /** The problems with which an agent says that this is no time to try a switchover. */
+  private static final Set<String> AGENT_REPORTS =
+      Set.of(
+          ProblemId.SWITCHOVER_OBSTACLE.text(),
+          ProblemId.RESOURCE_NOT_SERVING.text(),
+          ProblemId.RESOURCE_PROGRESS.text());
+
   private TakeoverReport() {}
 
   /** Returns a paragraph for each node and time, beginning with the nodes that are untried. */
-  static String of(ClusterReadiness readiness, JudgedExaminations examinations) {
+  static String of(ClusterReadiness readiness, List<ClusterProblem> problems) {
     Map<TakeoverRecord, List<ServiceReadiness>> groups = new LinkedHashMap<>();
     readiness.services().stream()
         .filter(service -> service.takeover() != null && !service.isAtRisk())
@@ -37,7 +46,7 @@ final class TakeoverReport {
     // An operator must first repair what keeps the cluster from being ready.
     boolean mayAdvise =
         readiness.verdict() != ClusterReadiness.Verdict.NOT_READY
-            && examinations.reportsOnServing().findAny().isEmpty();
+            && problems.stream().map(ClusterProblem::id).noneMatch(AGENT_REPORTS::contains);
     StringBuilder text = new StringBuilder();
     groups.values().stream()
         .limit(MAX_PARAGRAPHS)

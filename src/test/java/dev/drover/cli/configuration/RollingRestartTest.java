@@ -71,7 +71,7 @@ class RollingRestartTest {
 
     cluster.expect(0, "resource clear db-clone --wait=1min");
     cluster.calls().clear();
-    assertThat(cluster.expect(0, RESTART + " --output-as json", "\"applied\": true"))
+    assertThat(cluster.expect(0, RESTART + " --output-as json", "\"applied\" : true"))
         .startsWith("0 {");
     assertThat(cluster.calls()).isEqualTo(BOTH);
   }
