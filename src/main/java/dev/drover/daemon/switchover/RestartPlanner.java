@@ -7,13 +7,11 @@ import dev.drover.model.Role;
 import dev.drover.model.config.SignerConfig;
 import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.plan.NodeAssessment;
-import dev.drover.model.plan.Outage;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailCount;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
-import dev.drover.protocol.ForecastSummary;
 import dev.drover.protocol.OperatorRequest.BeginRestart;
 import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.protocol.SwitchoverId;
@@ -21,7 +19,6 @@ import dev.drover.simulator.forecast.ChangeForecast;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.RestartRecord;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -190,46 +187,35 @@ public final class RestartPlanner {
                     && each.getValue().count().isPositive());
   }
 
-  /** Simulates the stop on each host, and what stays down after it. */
+  /** Simulates the stop on each host, and then the whole restart. */
   private Verdict predict(SwitchedService service, RestartRecord record) {
-    List<String> lines =
-        new ArrayList<>(
-            List.of(
-                "The cluster restarts one instance at a time, and stops at the first failure:"));
-    Set<String> disturbed = new LinkedHashSet<>();
-    Set<Outage> outages = new LinkedHashSet<>();
-    String uncertainty = null;
+    List<String> lines = new ArrayList<>();
+    lines.add("The cluster restarts one instance at a time, and stops at the first failure:");
+    List<ClusterState> states = new ArrayList<>();
     for (String host : record.hosts()) {
       RestartRecord step = record.at(host);
-      ClusterState changed = judge.stateWith(List.of(step.toOverride(service.name(), judge.now())));
-      ChangeForecast stop = cluster.createForecaster(judge.now()).afterChange(changed);
+      ClusterState stopped = stateIn(service, step);
+      ChangeForecast stop = cluster.createForecaster(judge.now()).afterChange(stopped);
       Optional<String> obstacle = findObstacle(service, step, stop);
       if (obstacle.isPresent()) {
         return new Rejected(obstacle.get());
       }
-      List<String> affected = ChangeEffect.of(stop).preview().disturbed();
-      disturbed.addAll(affected);
-      lines.add("  * " + describe(service, step, affected));
-      ForecastSummary end =
-          ChangeEffect.of(cluster.createForecaster(judge.now()).afterUndoneChange(changed))
-              .forecast();
-      // That forecast lets the role move, which the restart does not.
-      end.outages().stream().filter(outage -> !outage.isTargetUnfit()).forEach(outages::add);
-      uncertainty = uncertainty == null ? end.uncertainty() : uncertainty;
+      List<String> disturbed = ChangeEffect.of(stop).preview().disturbed();
+      lines.add("  %d. %s".formatted(lines.size(), describe(service, step, disturbed)));
+      states.add(stopped);
+      states.add(stateIn(service, step.afterStop()));
     }
-    List<String> warnings =
-        outages.stream().map(outage -> "warning: " + outage.describe()).toList();
-    lines.addAll(warnings);
+    ChangeEffect effect =
+        ChangeEffect.of(cluster.createForecaster(judge.now()).afterUndoneChanges(states));
     return new Accepted(
         service.name(),
         record,
-        String.join("\n", lines),
-        new ChangePreview(
-            true,
-            List.copyOf(disturbed),
-            warnings,
-            List.of(),
-            new ForecastSummary(List.copyOf(outages), uncertainty, null)));
+        String.join("\n", lines) + "\n\n" + effect.text(),
+        effect.toPreview(List.of()));
+  }
+
+  private ClusterState stateIn(SwitchedService service, RestartRecord step) {
+    return judge.stateWith(List.of(step.toOverride(service.name(), judge.now())));
   }
 
   private static Optional<String> findObstacle(

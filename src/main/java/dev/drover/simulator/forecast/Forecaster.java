@@ -168,9 +168,17 @@ public final class Forecaster {
 
   /** Predicts a change that is undone once it has been carried out, as in a restart. */
   public ChangeForecast afterUndoneChange(ClusterState changed) {
+    return afterUndoneChanges(List.of(changed));
+  }
+
+  /** Does the same for several changes, each of which replaces the one before. */
+  public ChangeForecast afterUndoneChanges(List<ClusterState> changes) {
     ScenarioSimulator simulator = createSimulator();
-    simulator.applyChange(changed);
-    List<StepReport> steps = settle(simulator, List.of());
+    List<StepReport> steps = new ArrayList<>();
+    for (ClusterState changed : changes) {
+      simulator.applyChange(changed);
+      steps.addAll(settle(simulator, List.of()));
+    }
     DecisionExplanation withChange = toForecast(simulator, steps).explanation();
     simulator.applyChange(start.cluster());
     steps.addAll(settle(simulator, List.of()));

@@ -61,7 +61,7 @@ class RollingRestartTest {
     cluster.expect(
         0,
         RESTART + " --dry-run",
-        "Restart db-clone on n2, and wait until it could be promoted again * Restart db-clone on n1, and promote it there again; this interrupts address");
+        "Restart db-clone on n2, and wait until it could be promoted again 2. Restart db-clone on n1, and promote it there again; this interrupts address");
     cluster.expect(1, RESTART + " --safe", "`address` would stop or move");
     assertThat(cluster.calls()).isEmpty();
 
