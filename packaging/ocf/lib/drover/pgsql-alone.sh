@@ -41,12 +41,27 @@ mark_of() { "$tools/crm_attribute" --lifetime forever --quiet --node "$1" --name
 # Every release can read a mark. Also succeeds if the cluster does not answer.
 is_recorded_as_ineligible() { [[ $(mark_of "$1") != eligible ]]; }
 
-# Succeeds if another primary has marked this node, whose server somebody has then started as a primary. After a restore of the
-# cluster, all nodes have a void mark.
-is_deposed() {
-  local mark score
-  is_listed "$this_node" "$marks" && mark=$(mark_of "$this_node") && score=$(score_of "$this_node") &&
-    [[ $mark != @(void|eligible) && $score != "$PRIMARY_SCORE" ]]
+# has_named_standby NODE
+has_named_standby() {
+  local id
+  for id in "${streaming_senders[@]}"; do
+    [[ ${sender_name[$id]} != "${1:0:MAX_NAME_LENGTH}" ]] || return 0
+  done
+  return 1
+}
+
+# Returns unless another primary has marked this node, whose server somebody has then started as a primary. A mark is harmless if a
+# restore of the cluster has made it void, or if the eligible nodes follow this one, as after a switchover under release 0.6.0.
+require_undeposed() {
+  local mark node
+  is_listed "$this_node" "$marks" || return 0
+  mark=$(mark_of "$this_node") || return
+  [[ $mark != @(void|eligible) ]] || return 0
+  for node in "${other_nodes[@]}"; do
+    if is_listed "$node" "$marks" || has_named_standby "$node"; then continue; fi
+    note_standby
+    fail "$ERROR" "the server is writable, but $node may have acknowledged commits since; only the cluster may start PostgreSQL"
+  done
 }
 
 is_alone() { [[ -e $alone_file ]]; }
@@ -151,16 +166,26 @@ leave() {
   stop_waiting
 }
 
-# Prints the nodes that must be marked now. If the parameter is gone, and replication asynchronous, the barrier suffices.
+# has_caught_up NODE: succeeds if the primary is no longer alone, and the standby has all that it committed then.
+has_caught_up() { [[ $waiting = @(never|confirmed) ]] && is_listed "$1" "${streaming_nodes[*]}" && has_passed_barrier "${sender_of[$1]}"; }
+
+# Prints the nodes that must be marked now. Without the parameter, the marks only remain until their nodes have caught up.
 find_marks() {
-  local node eligible=" ${synchronous_nodes[*]}" marked=()
+  local node marked=()
   for node in "${other_nodes[@]}"; do
-    if [[ $waiting = never ]] && ! may_continue_alone && is_listed "$node" "${current_nodes[*]}" && has_passed_barrier "${sender_of[$node]}"; then
-      continue
+    if may_continue_alone || [[ $waiting = suspended ]]; then
+      is_listed "$node" "${synchronous_nodes[*]}" || marked+=("$node")
+    elif is_listed "$node" "$marks" && ! has_caught_up "$node"; then
+      marked+=("$node")
     fi
-    is_listed "$node" "$eligible" || marked+=("$node")
   done
   echo "${marked[*]}"
+}
+
+# lift_mark_without_record NODE: while a member runs an earlier release, no primary can leave, so this write needs no version.
+lift_mark_without_record() {
+  [[ -n ${is_record_unsupported-} ]] && has_caught_up "$1" &&
+    "$tools/crm_attribute" --lifetime forever --node "$1" --name "$MARK_ATTRIBUTE" --delete
 }
 
 # has_marks NODES: succeeds if the record has exactly these.
@@ -190,21 +215,23 @@ keep_record() {
   case $? in
     0) ;;
     "$UNSUPPORTED")
+      is_record_unsupported=yes
       restore_waiting
       return
       ;;
     *) return ;;
   esac
-  if is_deposed; then
-    note_standby
-    fail "$ERROR" "the server is writable, but another primary has acknowledged commits since; only the cluster may start PostgreSQL"
-  fi
+  require_undeposed || return
   if [[ $version = "$NO_RECORD" ]] || ! may_continue_alone; then
     restore_waiting
     update_record
   elif [[ $waiting = suspended ]]; then
-    # An operator may have removed a mark.
-    if ! update_record || is_time_to_return; then restore_waiting; fi
+    # An operator may have removed a mark, or the line in postgresql.conf.
+    if ! update_record || is_time_to_return; then
+      restore_waiting
+    elif [[ -n $synchronous_names ]]; then
+      stop_waiting
+    fi
   elif is_time_to_leave; then
     leave
   else
@@ -226,6 +253,5 @@ undo_recorded_promotion() {
   local -x DROVER_TOOL_TIMEOUT=3
   local former
   { read -r version former <"$run/former-marks"; } 2>/dev/null || return 0
-  write_record "$former"
-  rm -f "$run/former-marks"
+  write_record "$former" && rm -f "$run/former-marks"
 }

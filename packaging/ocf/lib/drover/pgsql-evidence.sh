@@ -42,6 +42,7 @@ find_and_publish_stream() {
   if claim=$(query "SELECT $OWN_CLAIM" 2>/dev/null) && [[ -z $claim ]]; then
     [[ $(claim_of "$this_node") = "$NO_STREAM" ]] || set_claim "$NO_STREAM"
   else
+    [[ -z $claim ]] || note_streaming
     publish_stream "$claim"
   fi
 }
@@ -78,9 +79,14 @@ has_older_agent() {
   [[ $evidence = address ]]
 }
 
-# is_usual_sender NODE ID: judges the sender of a node whose agent publishes nothing. It must come from the same address as the last one.
+# is_address_of NODE ADDRESS
+is_address_of() { timeout 2 getent ahosts "$1" | awk -v wanted="$2" '$1 == wanted { found = 1 } END { exit !found }'; }
+
+# is_usual_sender NODE ID: judges the sender of a node whose agent publishes nothing. It must come from the same address as the last
+# one, or from that of the node's name. The first one suffices unless it had a rival.
 is_usual_sender() {
-  [[ $address = "${sender_address[$2]}" || ($address = - && $alone_at = 0) ]] && is_listed "$1" "$(running_nodes)"
+  { [[ $address = "${sender_address[$2]}" || ($address = - && $alone_at = 0) ]] || is_address_of "$1" "${sender_address[$2]}"; } &&
+    is_listed "$1" "$(running_nodes)"
 }
 
 # judge_sender NODE ID: updates the note by the only sender with the node's name.

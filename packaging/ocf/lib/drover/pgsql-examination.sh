@@ -74,7 +74,13 @@ find_weakness_as_primary() {
   local nodes problem
   has_wal_receiver && nodes=$(DROVER_TOOL_TIMEOUT=1 other_nodes) || return
   # shellcheck disable=SC2086 # one word for each node
-  problem=$(as_owner timeout 4 "$library/pgsql-swap" lead $nodes) && [[ -n $problem ]] && echo "after a promotion, $problem"
+  problem=$(as_owner timeout 4 "$library/pgsql-swap" lead $nodes) && [[ -n $problem ]] && echo "then $problem"
+}
+
+find_weakness_when_alone() {
+  local answer
+  [[ -n $continue_alone_after && -e $datadir/standby.signal ]] && find_obstacle_to_leaving &&
+    echo "it could not continue alone then, because $answer"
 }
 
 find_obstacle_to_repair() {
@@ -134,7 +140,7 @@ report_backlog() {
     fi
   fi
   has_backlog && ((${#backlog[@]} > MAX_UNREPORTED_BACKLOG)) || return 0
-  if can_archive; then
+  if [[ -z $(configured_value archive_library 2>/dev/null) ]]; then
     notice "${#backlog[@]} WAL files are not archived yet; check archive_command, because a loss of this machine would leave a gap in the archive"
   else
     report_obstacle "${#backlog[@]} WAL files are not archived yet, and the shutdown would wait for them; check archive_library"
@@ -194,7 +200,7 @@ validate() {
   [[ -e $datadir/standby.signal ]] || examine_primary
   if problem=$(first_problem find_{full_disk,other_server,invalid_setting,refused_login,missing_scores,strange_sender,invalid_file,unusable_file}); then
     fail "$ERROR" "$problem"
-  elif problem=$(first_problem find_{obstacle_to_repair,weakness_as_primary,lack_of_room}); then
+  elif problem=$(first_problem find_{obstacle_to_repair,weakness_as_primary,weakness_when_alone,lack_of_room}); then
     fail "$ERROR" "a promotion may still work, but $problem"
   fi
   return "$SUCCESS"

@@ -33,7 +33,11 @@ hand_over() {
   log "the agent was replaced by an earlier one, so commits wait for a standby again"
   restore_waiting
   read -ra nodes <"$run/marks"
-  for node in "${nodes[@]}"; do change_permanent_attribute "$node" "$resource-rejoin" --update "not-eligible"; done
+  for node in "${nodes[@]}"; do
+    change_permanent_attribute "$node" "$resource-rejoin" --update not-eligible
+    log "$node cannot be promoted until it has caught up; if this server restarts before that, wait until $node streams, and run" \
+      "\`drover attribute unset $node $resource-rejoin\` and \`drover attribute unset $node $MARK_ATTRIBUTE\`"
+  done
   until is_waiting_confirmed || [[ -z $(configured_value synchronous_standby_names) ]]; do
     find_postmaster || exit
     confirm_waiting || sleep 1

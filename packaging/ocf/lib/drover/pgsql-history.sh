@@ -16,13 +16,21 @@ stream_connection() {
   if is_listed "application_name=$this_node" "${configured[primary_conninfo]-}"; then echo "${configured[primary_conninfo]}"; else echo "$source"; fi
 }
 
-PASSWORD_SETTING="(^|[[:space:]])password *= *('(([^'\\]|\\\\.)*)'|[^[:space:]']*)"
-without_password() { if [[ $1 =~ $PASSWORD_SETTING ]]; then echo "${1/"${BASH_REMATCH[0]}"/ }"; else echo "$1"; fi; }
+PASSWORD_VALUE=" *= *('(([^'\\]|\\\\.)*)'|[^[:space:]']*)"
+PASSWORD_SETTING="(^|[[:space:]])password$PASSWORD_VALUE"
+
+without_password() {
+  local settings=$1 pattern="(ssl)?password$PASSWORD_VALUE"
+  while [[ $settings =~ $pattern ]]; do settings=${settings/"${BASH_REMATCH[0]}"/ }; done
+  echo "$settings"
+}
 
 # try_stream_login [SETTINGS]: logs in as the stream would, and sets `answer`. A password must not be in the list of processes.
 try_stream_login() {
   local stream password=''
   stream=$(stream_connection)
+  # No variable can pass the passphrase of a key.
+  [[ $stream != *sslpassword* ]] || return 0
   # shellcheck disable=SC2001 # an expansion cannot refer to what it has matched
   [[ ! $stream =~ $PASSWORD_SETTING ]] || password=$(sed 's/\\\(.\)/\1/g' <<<"${BASH_REMATCH[3]:-${BASH_REMATCH[2]//\'/}}")
   answer=$(PGPASSWORD=$password "$bindir/psql" -XAtqw -c IDENTIFY_SYSTEM \

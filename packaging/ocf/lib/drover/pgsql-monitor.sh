@@ -11,7 +11,7 @@ ask_server() {
 update_score() {
   [[ $(score_of "$2") != "$1" ]] || return 0
   # A mark also binds if this release cannot read the whole record.
-  if [[ $1 = "$STANDBY_SCORE" && -z $version ]] && is_recorded_as_ineligible "$2"; then return 0; fi
+  if [[ $1 = "$STANDBY_SCORE" && -z $version ]] && is_recorded_as_ineligible "$2" && ! lift_mark_without_record "$2"; then return 0; fi
   set_score "$1" "$2"
 }
 

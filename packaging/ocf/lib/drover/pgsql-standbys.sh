@@ -1,7 +1,7 @@
 # What the primary's monitor finds out about its standbys, for the agent pgsql-rejoin.
 #
 # A standby is "current" if its sender is verified, streams within maxlag, and has flushed all that another sender may have
-# acknowledged. It is "synchronous" if the primary also waits for it, so that it has every acknowledged commit.
+# acknowledged. It is "synchronous", whatever its lag, if the primary also waits for it: it then has every acknowledged commit.
 # shellcheck shell=bash disable=SC2034,SC2154 # the agent's files share their variables
 
 # The WAL senders of standbys. A backup or pg_receivewal replays nothing, and a logical consumer is connected to a database.
@@ -127,8 +127,8 @@ judge_standbys() {
     id=${sender_of[$node]-}
     is_listed "$id" "${streaming_senders[*]}" && ! is_listed "$node" "${lost_nodes[*]}" || continue
     streaming_nodes+=("$node")
-    is_within_maxlag "$id" && { [[ $waiting = never ]] || has_passed_barrier "$id"; } || continue
-    current_nodes+=("$node")
+    [[ $waiting = never ]] || has_passed_barrier "$id" || continue
+    ! is_within_maxlag "$id" || current_nodes+=("$node")
     if [[ $waiting = confirmed ]] && is_listed "$id" "${awaited_senders[*]}"; then synchronous_nodes+=("$node"); fi
   done
 }

@@ -57,8 +57,9 @@ case_deposed-primary-that-was-started-by-hand-does-not-take-the-record() {
   rm "$(data node1)/postmaster.pid"
   server node1 start
   lead node1
+  echo 1001 >"$CLUSTER/node1/master-db"
   returns 1 node1 monitor OCF_RESKEY_CRM_meta_{interval=1000,role=Promoted}
-  expect "the marks and scores" "$(marks) $(scores)" 'node1 -1000 1001'
+  expect "the marks" "$(marks)" node1
   echo void | tee "$CLUSTER"/node{1,2}/ineligible-db >/dev/null
   rm "$(data node1).rejoin/standby"
   monitor_primary node1
@@ -143,6 +144,37 @@ case_alter-system-makes-the-standby-ineligible() {
   server node1 reload
   settle node1 node2
   examination_says 0 node1 'continue_alone_after has no effect, because ALTER SYSTEM'
+  sql node2 "ALTER SYSTEM SET synchronous_standby_names = 'node1'"
+  server node2 reload
+  examination_says 1 node2 'could not continue alone then, because ALTER SYSTEM'
+}
+
+case_continues-alone-although-its-settings-are-rewritten() {
+  continue_alone
+  sed -i /include_if_exists/d "$(data node1)/postgresql.conf"
+  server node1 reload
+  eventually "the reload has no effect" is_waiting_on node1
+  eventually "node1 does not continue alone" has_left node1
+}
+
+case_mark-is-lifted-although-the-standby-has-gone-back-to-the-last-release() {
+  continue_alone
+  touch "$CLUSTER/older-member"
+  monitor_primary node1
+  eventually "commits do not wait" is_waiting_on node1
+  expect "the marks" "$(marks)" node2
+  lead node1
+  settle node1 node2
+  expect "the marks" "$(marks)" ''
+}
+
+case_lag-does-not-make-a-synchronous-standby-ineligible() {
+  start_pair_that_may_continue
+  parameters+=(maxlag=10000)
+  kill -STOP "$(sql node2 'SELECT pid FROM pg_stat_wal_receiver')"
+  sql node1 'SET synchronous_commit = local; CREATE TABLE filler AS SELECT generate_series(1, 1000)'
+  monitor_primary node1
+  expect "the marks and scores" "$(marks) $(scores)" ' 1001 -1000'
 }
 
 case_restores-a-mark-that-was-removed-while-it-is-alone() {
