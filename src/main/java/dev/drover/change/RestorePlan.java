@@ -4,6 +4,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.RemoteNodes;
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.EligibilityRecord;
 import dev.drover.state.ListedNodes;
@@ -50,6 +51,7 @@ public record RestorePlan(
       if (!OperatorRevocation.isRevocation(override)
           && !DrbdFencing.isMark(override)
           && !EligibilityRecord.isPart(override)
+          && !isScoreOfAny(records, override)
           && backup.overrides().stream().noneMatch(override::hasSameSubject)) {
         overrides.add(override.removal());
       }
@@ -57,6 +59,7 @@ public record RestorePlan(
     for (ConfigurationOverride override : backup.overrides()) {
       if (hasSubject(configuration, override)
           && !belongsToAny(records, override)
+          && !isScoreOfAny(records, override)
           && (present.configuration().isBlank() || !DrbdFencing.isMark(override))
           && present.overrides().stream().noneMatch(other -> isSame(override, other))) {
         overrides.add(override);
@@ -85,6 +88,15 @@ public record RestorePlan(
     return EligibilityRecord.isPart(override)
         && records.stream()
             .anyMatch(record -> record.primitive().equals(EligibilityRecord.primitiveOf(override)));
+  }
+
+  /** An old score could demote the running primary, and with void marks nothing would follow. */
+  private static boolean isScoreOfAny(
+      List<EligibilityRecord> records, ConfigurationOverride override) {
+    return override.kind() == ConfigurationOverride.Kind.NODE_ATTRIBUTE
+        && records.stream()
+            .map(record -> PromotionScoreAttribute.of(record.primitive()))
+            .anyMatch(override.name()::equals);
   }
 
   /** The leader adds the marks to the version by itself, unless it runs an older release. */

@@ -46,7 +46,10 @@ public enum Capability {
   VALIDATOR_KEY(7),
 
   /** Members check the version of a record of eligibility, and a leader obeys its marks. */
-  ELIGIBILITY(7);
+  ELIGIBILITY(7),
+
+  /** A leader continues the restart of a promotable clone, one instance at a time. */
+  ROLLING_RESTART(7);
 
   private final int version;
 

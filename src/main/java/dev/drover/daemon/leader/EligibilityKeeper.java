@@ -73,6 +73,11 @@ public final class EligibilityKeeper {
     write(leader, outdated, record -> toVoiding(record, leader));
   }
 
+  /** A loss that was accepted here has not happened if another member leads with its log. */
+  void otherMemberLeads() {
+    isVoidingDue = false;
+  }
+
   /** Voids all records, at once or when this member has begun to lead. */
   public void lossAccepted() {
     ActiveLeader leader = activeLeader.get();

@@ -338,6 +338,9 @@ public final class LeadershipManager implements PausableLeadership {
     if (name != null) {
       failover.leaderElected();
       replicatedState.dropAssumedEntries();
+      if (!name.equals(context.node())) {
+        eligibility.otherMemberLeads();
+      }
     }
     stopDeciding();
     leaderLossHandler.leaderChanged(name);

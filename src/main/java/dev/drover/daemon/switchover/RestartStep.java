@@ -1,5 +1,6 @@
 package dev.drover.daemon.switchover;
 
+import dev.drover.model.status.ExaminationFault;
 import dev.drover.protocol.RestartProgress;
 import dev.drover.state.RestartRecord;
 import org.jspecify.annotations.Nullable;
@@ -16,5 +17,27 @@ public record RestartStep(RestartProgress progress, Awaited awaited, @Nullable R
     OPERATIONS,
     PROMOTION_SCORE,
     END_OF_WATCH
+  }
+
+  /** Returns the wait for the agents of the restarted primary to say that it serves. */
+  public static RestartStep awaitingService(String clone, RestartRecord record) {
+    String text =
+        "%s is promoted on %s, and is asked whether it serves".formatted(clone, record.primary());
+    return new RestartStep(
+        new RestartProgress(record.begunAt(), RestartProgress.Stage.IN_PROGRESS, text),
+        Awaited.OPERATIONS,
+        null);
+  }
+
+  /** Returns the end of a restart after which an agent keeps reporting an outage. */
+  public static RestartStep withoutService(
+      String clone, RestartRecord record, ExaminationFault outage) {
+    String text =
+        "the restart of %s has failed: it runs again, but %s does not serve: %s%nhint: remove that cause; see `drover status`"
+            .formatted(clone, outage.subject().resource(), outage.reason());
+    return new RestartStep(
+        new RestartProgress(record.begunAt(), RestartProgress.Stage.FAILED, text),
+        Awaited.OPERATIONS,
+        null);
   }
 }

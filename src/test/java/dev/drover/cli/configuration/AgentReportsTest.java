@@ -80,6 +80,15 @@ class AgentReportsTest {
   }
 
   @Test
+  void lastingOutageFailsARestart() {
+    cluster.report("n1", "Promoted", OUTAGE);
+
+    cluster.expect(
+        1, "resource restart db-clone", "it runs again, but db does not serve: commits wait");
+    assertThat(cluster.state("n1")).isEqualTo(State.PROMOTED);
+  }
+
+  @Test
   void shortOutageOnlyProlongsTheSwitchover() {
     cluster.report("n2", "Promoted", OUTAGE);
     cluster

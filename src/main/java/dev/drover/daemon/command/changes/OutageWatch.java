@@ -1,20 +1,18 @@
 package dev.drover.daemon.command.changes;
 
 import dev.drover.daemon.examination.ExaminationCoordinator;
-import dev.drover.daemon.switchover.SwitchoverStep;
 import dev.drover.model.status.ExaminationFault;
 import dev.drover.model.status.NoticeKind;
-import dev.drover.protocol.SwitchoverId;
-import dev.drover.state.SwitchoverRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the agents on the target of one switchover whether they serve. It does so during the watch,
- * so that a healthy switchover waits for no answer. On the event loop only.
+ * Asks the agents on the target of one switchover or restart whether they serve. A switchover does
+ * so during its watch, so that a healthy one waits for no answer. On the event loop only.
  */
 final class OutageWatch {
   private static final Duration INTERVAL = Duration.ofSeconds(3);
@@ -24,17 +22,22 @@ final class OutageWatch {
 
   private final ExaminationCoordinator examinations;
   private final InstantSource monotonicClock;
-  private final SwitchoverRecord record;
+  private final String node;
+  private final List<String> parts;
   private Instant nextQuestion = Instant.MIN;
   private Instant endOfWait;
   private boolean hasAnswer;
   private @Nullable ExaminationFault outage;
 
   OutageWatch(
-      ExaminationCoordinator examinations, InstantSource monotonicClock, SwitchoverRecord record) {
+      ExaminationCoordinator examinations,
+      InstantSource monotonicClock,
+      String node,
+      List<String> parts) {
     this.examinations = examinations;
     this.monotonicClock = monotonicClock;
-    this.record = record;
+    this.node = node;
+    this.parts = parts;
     endOfWait = monotonicClock.instant().plus(MAX_WAIT);
   }
 
@@ -45,8 +48,8 @@ final class OutageWatch {
     }
     nextQuestion = Instant.MAX;
     examinations.validate(
-        record.target(),
-        record.parts(),
+        node,
+        parts,
         answer -> {
           nextQuestion = monotonicClock.instant().plus(answer.isEmpty() ? Duration.ZERO : INTERVAL);
           answer.ifPresent(this::record);
@@ -66,13 +69,13 @@ final class OutageWatch {
   /**
    * Returns the step that takes the place of a success: that success, a further wait, or a failure.
    *
-   * @param isOverdue whether the timeout of the switchover has passed
+   * @param isOverdue whether the timeout of the command has passed
    */
-  SwitchoverStep confirm(SwitchoverId id, SwitchoverStep success, boolean isOverdue) {
+  <S> S confirm(S success, S wait, Function<ExaminationFault, S> toFailure, boolean isOverdue) {
     boolean mayWait = !isOverdue && monotonicClock.instant().isBefore(endOfWait);
     if (outage != null && !mayWait) {
-      return SwitchoverStep.withoutService(id, outage);
+      return toFailure.apply(outage);
     }
-    return (outage != null || !hasAnswer) && mayWait ? SwitchoverStep.awaitingService(id) : success;
+    return (outage != null || !hasAnswer) && mayWait ? wait : success;
   }
 }

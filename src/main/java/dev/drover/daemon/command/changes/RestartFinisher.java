@@ -10,6 +10,7 @@ import dev.drover.daemon.switchover.RestartStep;
 import dev.drover.daemon.switchover.RestartStep.Awaited;
 import dev.drover.daemon.switchover.RestartSupervisor;
 import dev.drover.daemon.switchover.SwitchoverJudge;
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.protocol.RestartProgress;
 import dev.drover.protocol.RestartProgress.Stage;
 import dev.drover.state.ConfigurationOverride;
@@ -17,6 +18,7 @@ import dev.drover.state.RestartRecord;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,6 +52,9 @@ public final class RestartFinisher {
   /** The clones whose restarts are being judged or changed. */
   private final Set<String> pending = new HashSet<>();
 
+  /** The watches of the restarts whose primaries are back, by their clones. */
+  private final Map<String, OutageWatch> outageWatches = new HashMap<>();
+
   private WeakReference<ActiveLeader> judgedBy = new WeakReference<>(null);
 
   public RestartFinisher(
@@ -69,6 +74,7 @@ public final class RestartFinisher {
     List<ConfigurationOverride> locations = stored.locationOverrides();
     List<ConfigurationOverride> running =
         locations.stream().filter(ConfigurationOverride::isRestart).toList();
+    outageWatches.keySet().retainAll(running.stream().map(ConfigurationOverride::target).toList());
     ActiveLeader leader = leadership.activeLeader();
     if (running.isEmpty()
         || leader == null
@@ -78,6 +84,7 @@ public final class RestartFinisher {
     if (judgedBy.get() != leader) {
       // A new leader has not seen the service meanwhile, so its waits begin anew.
       running.forEach(override -> verdicts.remove(idOf(override)));
+      outageWatches.clear();
       judgedBy = new WeakReference<>(leader);
     }
     SwitchoverJudge judge = switchovers.createJudge(leader);
@@ -86,7 +93,7 @@ public final class RestartFinisher {
         Function<Awaited, Duration> timeWaited = timeWaited(override);
         thread.compute(
             () -> RestartSupervisor.advance(judge, override, locations, timeWaited),
-            step -> follow(leader, override, locations, step),
+            step -> follow(leader, override, locations, confirmService(leader, override, step)),
             failure -> {
               pending.remove(override.target());
               context
@@ -95,6 +102,30 @@ public final class RestartFinisher {
             });
       }
     }
+  }
+
+  /** A restart is complete only if the primary serves, which may need its standbys. */
+  private RestartStep confirmService(
+      ActiveLeader leader, ConfigurationOverride override, RestartStep step) {
+    String clone = override.target();
+    RestartRecord record = override.restartRecord();
+    if (record == null || step.progress().stage() != Stage.COMPLETED) {
+      return step;
+    }
+    List<String> parts =
+        leader.state().configuration().findResource(clone).stream()
+            .flatMap(ResourceConfig::selfAndDescendants)
+            .map(ResourceConfig::id)
+            .toList();
+    OutageWatch watch =
+        outageWatches.computeIfAbsent(
+            clone, first -> switchovers.watchOutages(record.primary(), parts));
+    watch.ask();
+    return watch.confirm(
+        step,
+        RestartStep.awaitingService(clone, record),
+        outage -> RestartStep.withoutService(clone, record, outage),
+        false);
   }
 
   private static long idOf(ConfigurationOverride override) {

@@ -10,6 +10,7 @@ import dev.drover.daemon.switchover.RestartPlanner;
 import dev.drover.daemon.switchover.RestartPlanner.Accepted;
 import dev.drover.daemon.switchover.RestartPlanner.Rejected;
 import dev.drover.daemon.switchover.RestartPlanner.Verdict;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.OperatorRequest.BeginRestart;
@@ -67,7 +68,18 @@ public final class RestartHandler {
         request.respond());
   }
 
+  /**
+   * A client first asks this to find out whether it may begin. An older leader would leave the ban
+   * of a step behind, which could stop the primary when this release leads again.
+   */
   public void show(ShowRestart command, LeaderCommandContext request) {
+    boolean hasOlderMember =
+        context.site().memberNames().stream()
+            .anyMatch(name -> stored.versions().hasReportedOlder(name, Capability.ROLLING_RESTART));
+    if (hasOlderMember) {
+      request.reject("a member runs an earlier release, which cannot continue a restart");
+      return;
+    }
     request.respond(JsonResponse.of(finisher.progressOf(command.id())));
   }
 

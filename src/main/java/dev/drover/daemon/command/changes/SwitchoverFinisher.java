@@ -154,10 +154,15 @@ public final class SwitchoverFinisher {
       return step;
     }
     OutageWatch watch =
-        outageWatches.computeIfAbsent(
-            id, first -> new OutageWatch(examinations, context.monotonicClock(), record));
+        outageWatches.computeIfAbsent(id, first -> watchOutages(record.target(), record.parts()));
     watch.ask();
-    return isSuccess ? watch.confirm(id, step, context.currentTimeMillis() >= id.endsAt()) : step;
+    return isSuccess
+        ? watch.confirm(
+            step,
+            SwitchoverStep.awaitingService(id),
+            outage -> SwitchoverStep.withoutService(id, outage),
+            context.currentTimeMillis() >= id.endsAt())
+        : step;
   }
 
   private EndpointWatch newEndpointWatch() {
@@ -180,6 +185,11 @@ public final class SwitchoverFinisher {
   }
 
   /** Returns the thread on which steps are judged. */
+  /** Returns a new watch of whether resources serve on a node. */
+  OutageWatch watchOutages(String node, List<String> parts) {
+    return new OutageWatch(examinations, context.monotonicClock(), node, parts);
+  }
+
   QueryThread thread() {
     return thread;
   }

@@ -528,7 +528,9 @@ class EligibilityTest {
       EligibilityTool primary = new EligibilityTool(simulation, "n1");
       String saved = primary.mark("");
       Path backup = folder.resolve("backup.tar.gz");
+      assertThat(run(cluster, "attribute set n2 master-db -1000")).startsWith("0");
       assertThat(run(cluster, "cluster backup " + backup)).startsWith("0");
+      assertThat(run(cluster, "attribute unset n2 master-db")).startsWith("0");
       String latest = primary.mark("n2");
 
       for (String target : List.of("", " n2")) {
@@ -539,7 +541,10 @@ class EligibilityTest {
       }
       assertThat(run(cluster, "why db-clone")).doesNotContain("attribute unset");
 
-      assertThat(run(cluster, "cluster restore " + backup)).startsWith("0").contains(VOIDED);
+      assertThat(run(cluster, "cluster restore " + backup))
+          .startsWith("0")
+          .contains(VOIDED)
+          .doesNotContain("master-db");
       simulation.time.runFor(Duration.ofSeconds(20));
       assertThat(primary.read().marked()).containsExactly("n1", "n2");
       assertThat(primary.read().version()).isNotIn(saved, latest);
