@@ -189,7 +189,7 @@ idle_position() {
 
 # Returns unless the server of primary_conninfo answers, and rejects this standby.
 require_stream_login() {
-  try_stream_login || ! "$bindir/pg_isready" -q -d "$(without_password "$(stream_connection)")" ||
+  try_stream_login || ! "$bindir/pg_isready" -q -d "dbname=postgres $(without_password "$(stream_connection)")" ||
     finish "$HINDERED" "the primary rejects the stream (${answer%%$'\n'*}); correct the password file or primary_conninfo, or the primary's pg_hba.conf"
 }
 

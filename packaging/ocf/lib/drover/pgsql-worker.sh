@@ -95,7 +95,8 @@ restart_standby() {
 
 # A primary that outlives the stream may have no leader to lower the standby's score, or take another replica for this one.
 is_left_behind() {
-  is_trusted && as_owner "$bindir/pg_isready" -q -t 1 -d "$source" && ! is_streaming && ! is_trusted_without_primary
+  ! is_parked && is_trusted && as_owner "$bindir/pg_isready" -q -t 1 -d "dbname=postgres $source" &&
+    ! is_streaming && ! is_trusted_without_primary
 }
 
 resume_recovery() {
@@ -106,7 +107,8 @@ resume_recovery() {
 }
 
 work() {
-  find_and_publish_stream
+  # In a switchover, synchronous commits wait for the start of a parked instance.
+  if is_parked; then set_claim "$NO_STREAM" & else find_and_publish_stream; fi
   # A daemon that restarts forgets a failed fencing.
   if is_left_behind || DROVER_TOOL_TIMEOUT=3 has_fencing_failed_since_stream; then end_trust; fi
   ! is_outdated "$this_node" || note_outdated
