@@ -172,9 +172,9 @@ report_idle_parameter() {
 }
 
 examine_primary() {
-  local survey id problem remedy='bring a standby back, or let the primary continue alone with the parameter continue_alone_after'
-  survey=$(query "${SURVEY[@]}" 2>/dev/null) && [[ -n $survey ]] || return 0
-  read_survey "$survey"
+  local answer id problem remedy='bring a standby back, or let the primary continue alone with the parameter continue_alone_after'
+  answer=$(query "${SURVEY[@]}" 2>/dev/null) && [[ -n $answer ]] || return 0
+  read_survey "$answer"
   [[ -z $continue_alone_after ]] || report_idle_parameter
   [[ -z $continue_alone_after ]] || remedy='bring a standby back'
   ((${#awaited_senders[@]} >= $(required_standbys "$synchronous_names"))) || report_outage "commits wait for a synchronous standby; $remedy"

@@ -189,7 +189,7 @@ promote() {
   ask fencing has_fencing_failed_since_stream
   ask mark is_recorded_as_ineligible "$this_node"
   [[ ! -e $run/rivals ]] || while read -r node _; do ask "position of $node" published_by "$node"; done <"$run/rivals"
-  { read_record || (($? == UNSUPPORTED)); } && receive score score && receive nodes nodes ||
+  { { read_record || (($? == UNSUPPORTED)); } && receive score score && receive nodes nodes; } ||
     fail "$ERROR" "not promoted: the cluster does not answer"
   nodes=${nodes//$'\n'/ }
   if [[ $score != "$PRIMARY_SCORE" ]] || ! is_in_production; then

@@ -125,7 +125,7 @@ judge_standbys() {
   find_barrier
   for node in "${other_nodes[@]}"; do
     id=${sender_of[$node]-}
-    is_listed "$id" "${streaming_senders[*]}" && ! is_listed "$node" "${lost_nodes[*]}" || continue
+    if ! is_listed "$id" "${streaming_senders[*]}" || is_listed "$node" "${lost_nodes[*]}"; then continue; fi
     streaming_nodes+=("$node")
     [[ $waiting = never ]] || has_passed_barrier "$id" || continue
     ! is_within_maxlag "$id" || current_nodes+=("$node")
