@@ -7,7 +7,7 @@
 #   returning   1. turn it on, and confirm that    2. let the standby pass a barrier (pgsql-standbys.sh)    3. record it as eligible
 # shellcheck shell=bash disable=SC2034,SC2154 # the agent's files share their variables
 
-# The waiting is off while this file exists. It is outside the data, so that neither a backup nor a reboot preserves it.
+# The waiting is off while this file has content. It is outside the data, so that neither a backup nor a reboot preserves it.
 alone_file=$run/continue-alone.conf
 MARK_ATTRIBUTE=ineligible-$resource
 NO_RECORD=none
@@ -64,7 +64,9 @@ require_undeposed() {
   done
 }
 
-is_alone() { [[ -e $alone_file ]]; }
+is_alone() { [[ -s $alone_file ]]; }
+# PostgreSQL would log a missing file whenever it reads its settings.
+create_alone_file() { [[ -e $alone_file ]] || { chmod 755 "$run" && install -m 644 /dev/null "$alone_file"; }; }
 reload_settings() { ! find_postmaster || kill -HUP "$postmaster"; }
 
 # The guard confirms the waiting for a token. A new token makes all earlier confirmations void.
@@ -76,22 +78,24 @@ stop_waiting() {
   local include="include_if_exists = '$alone_file'" last
   last=$(grep -vE '^\s*(#|$)' "$pgdata/postgresql.conf" | tail -n 1)
   [[ $last = "$include" ]] ||
-    printf '\n%s\n' "# Drover creates this file while the primary continues without a standby."$'\n'"$include" |
+    printf '\n%s\n' "# Drover fills this file while the primary continues without a standby."$'\n'"$include" |
     as_owner tee -a "$pgdata/postgresql.conf" >/dev/null || return
   doubt_waiting
-  chmod 755 "$run"
-  install -m 644 /dev/stdin "$alone_file" <<<"synchronous_standby_names = ''" && reload_settings
+  echo "synchronous_standby_names = ''" >"$alone_file" && reload_settings
 }
 
 restore_waiting() {
   is_alone || return 0
   doubt_waiting
-  rm -f "$alone_file"
+  : >"$alone_file"
   reload_settings
 }
 
 # For a server that has stopped. Its next start begins with the waiting on.
-forget_waiting() { rm -f "$alone_file" "$run"/{unconfirmed,confirmed,unacknowledged,barrier,marks}; }
+forget_waiting() {
+  : >"$alone_file"
+  rm -f "$run"/{unconfirmed,confirmed,unacknowledged,barrier,marks}
+}
 
 # Sets `waiting` to `never` if commits do not wait, to `suspended` if that is this agent's doing, or to `unconfirmed` or `confirmed`.
 judge_waiting() {

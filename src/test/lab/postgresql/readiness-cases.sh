@@ -51,7 +51,7 @@ case_reports-a-standby-that-would-be-a-weaker-primary() {
   reconfigure node2 synchronous_standby_names=node2
   examination_says 1 node2 'commits would wait for a standby that no node is'
   reconfigure node2 "synchronous_standby_names = 'FIRST 1 (\"NODE1\")'" synchronous_commit=remote_write
-  examination_says 1 node2 'less durable, because synchronous_commit is .remote_write. here'
+  examination_says 1 node2 'less durable, because synchronous_commit is .remote_write. on this standby'
   reconfigure node2 "synchronous_standby_names = '*'" full_page_writes=off
   examination_says 1 node2 'less durable, because full_page_writes'
   reconfigure node2 "synchronous_standby_names = '*'" synchronous_commit=remote_apply
