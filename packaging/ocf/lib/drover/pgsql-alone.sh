@@ -166,6 +166,7 @@ leave() {
   : >"$run/synchronous"
   write_record "${other_nodes[*]}" || return
   note_marks
+  rm -f "$run/unacknowledged"
   log "no standby acknowledges commits, so the primary continues alone"
   stop_waiting
 }

@@ -180,7 +180,7 @@ examine_primary() {
   ((${#awaited_senders[@]} >= $(required_standbys "$synchronous_names"))) || report_outage "commits wait for a synchronous standby; $remedy"
   for id in "${standby_senders[@]}"; do
     [[ ${sender_address[$id]} != local && -e $run/sender-${sender_name[$id]} ]] || continue
-    problem=$(as_owner timeout 4 "$library/pgsql-swap" follow "${sender_name[$id]}" "${sender_address[$id]}") && [[ -n $problem ]] &&
+    problem=$(as_owner timeout 7 "$library/pgsql-swap" follow "${sender_name[$id]}" "${sender_address[$id]}") && [[ -n $problem ]] &&
       report_obstacle "the primary could not follow ${sender_name[$id]} as a standby: $problem" &
   done
   wait

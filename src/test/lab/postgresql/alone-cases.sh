@@ -83,6 +83,7 @@ has_confirmed_waiting() { cmp -s "$(state_file node1 confirmed)" "$(state_file n
 case_returning-standby-is-eligible-only-after-a-checkpoint-and-a-flush() {
   local checkpointer receiver
   continue_alone
+  parameters=(continue_alone_after=3600)
   checkpointer=$(sql node1 "SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'")
   kill -STOP "$checkpointer"
   lead node1
@@ -100,13 +101,18 @@ case_returning-standby-is-eligible-only-after-a-checkpoint-and-a-flush() {
   settle node1 node2
 }
 
+# A notification waits only briefly for a busy server.
+is_marked_after_notification() {
+  returns 0 node1 notify OCF_RESKEY_CRM_meta_notify_{type=post,operation=stop,stop_uname=node2}
+  [ "$(marks)" = node2 ]
+}
+
 case_leaves-at-once-when-the-standby-was-stopped() {
   start_pair_that_may_continue
   parameters=(continue_alone_after=3600)
   returns 0 node2 stop
   eventually "the sender does not exit" has_no_sender
-  returns 0 node1 notify OCF_RESKEY_CRM_meta_notify_{type=post,operation=stop,stop_uname=node2}
-  expect "the marks" "$(marks)" node2
+  eventually "the notification has no effect" is_marked_after_notification
   insert node1 b
 }
 

@@ -10,7 +10,7 @@ use_archive() {
   touch "$ROOT/slow"
   set_options archive_mode=on
   set_options wal_keep_size=0
-  set_options "archive_command = 'test ! -e $ROOT/slow || sleep 2; test ! -e $ROOT/archive/%f && cp %p $ROOT/archive/%f'"
+  set_options "archive_command = 'test ! -e $ROOT/slow || sleep 2; test ! -e $ROOT/archive/%f && cp %p $ROOT/archive/new%f && mv $ROOT/archive/new%f $ROOT/archive/%f'"
 }
 
 # Sets `backlog` to the checksums of the files that node1 has not archived.
@@ -134,7 +134,6 @@ case_long-recovery-waits-if-a-user-commits-locally() {
 
 case_demotion-ends-if-the-agent-itself-hangs() {
   parameters=(rejoin_stall_timeout=1)
-  start_pair
   sed 's/^SUPERVISION_MARGIN=.*/SUPERVISION_MARGIN=1/' "$OCF/lib/drover/pgsql-supervision.sh" >"$ROOT/supervision"
   cp -a "$OCF" "$ROOT/ocf"
   OCF=$ROOT/ocf
@@ -168,19 +167,22 @@ case_rejected-login-does-not-end-a-rejoin() {
   returns 0 node1 start
   eventually "the cause is not reported" is_waiting_because node1 'not permitted to log in'
   attempt node1
+  parameters=()
   sql node2 'ALTER USER replicator LOGIN'
   expect_rejoin
 }
 
 # A standby accepts no connections while the primary has a transaction with more subtransactions than it can list.
 case_standby-that-streams-before-it-accepts-connections-is-kept() {
-  parameters=(rejoin_stall_timeout=1 rejoin_max_divergence=0)
+  parameters=(rejoin_max_divergence=0)
   fail_over
   sql node2 'CREATE TABLE filler ()'
   sql node2 "BEGIN; $(printf 'SAVEPOINT s; INSERT INTO filler DEFAULT VALUES; %.0s' {1..70}) SELECT pg_sleep(600)" &>/dev/null &
   eventually "the transaction does not begin" answers node2 "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'" 1
   returns 0 node1 start
   eventually "the cause is not reported" is_waiting_because node1 'accepts no connections'
+  touch -d '-1 hour' "$(state_file node1 stuck)"
+  attempt node1
   attempt node1
   sql node2 "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE wait_event = 'PgSleep'" >/dev/null
   eventually "the transaction does not end" answers node2 "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'" 0

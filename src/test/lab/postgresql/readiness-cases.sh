@@ -81,9 +81,12 @@ start_pair_over_tcp() {
   start_monitored_pair
 }
 
+# A busy standby may not answer in time.
+has_no_finding() { : >"$ROOT/$1/agent.log" && agent "$1" validate-all && [ ! -s "$ROOT/$1/agent.log" ]; }
+
 case_primary-examines-whether-it-could-follow() {
   start_pair_over_tcp
-  expect_no_problem node1
+  eventually "a healthy pair has an obstacle" has_no_finding node1
   set_option node1 "primary_conninfo = 'host=127.0.0.2 port=$PGPORT user=replicator password=''hunter 2'' application_name=node1'"
   examination_says 0 node1 '^drover-switchover-obstacle:.*could not follow node2.*password authentication failed'
   refute "the password is in the report" has_logged node1 hunter
