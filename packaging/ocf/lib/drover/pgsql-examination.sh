@@ -172,11 +172,13 @@ report_idle_parameter() {
 }
 
 examine_primary() {
-  local answer id problem remedy='bring a standby back, or let the primary continue alone with the parameter continue_alone_after'
+  local answer id problem remedy='bring a standby back'
   answer=$(query "${SURVEY[@]}" 2>/dev/null) && [[ -n $answer ]] || return 0
   read_survey "$answer"
   [[ -z $continue_alone_after ]] || report_idle_parameter
-  [[ -z $continue_alone_after ]] || remedy='bring a standby back'
+  # The parameter takes effect only once a standby has been synchronous, so it cannot end this wait.
+  [[ -n $continue_alone_after ]] || remedy+=", or if it stays away, run \`ALTER SYSTEM SET synchronous_standby_names = ''\` and reload; \
+the parameter continue_alone_after prevents the next such wait"
   ((${#awaited_senders[@]} >= $(required_standbys "$synchronous_names"))) || report_outage "commits wait for a synchronous standby; $remedy"
   for id in "${standby_senders[@]}"; do
     [[ ${sender_address[$id]} != local && -e $run/sender-${sender_name[$id]} ]] || continue

@@ -121,7 +121,11 @@ case_reports-commits-that-wait() {
   make_synchronous
   start_monitored_pair
   cut_replication
-  examination_says 0 node1 '^drover-outage:commits wait for a synchronous standby'
+  examination_says 0 node1 "^drover-outage:commits wait for a synchronous standby.*ALTER SYSTEM SET synchronous_standby_names = ''"
+  sql node1 "ALTER SYSTEM SET synchronous_standby_names = ''"
+  server node1 reload
+  insert node1 b
+  expect_no_problem node1
 }
 
 case_set-up-does-not-log-the-password() {
