@@ -5,6 +5,7 @@ import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
+import dev.drover.model.AgentId;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.ProblemText;
@@ -18,8 +19,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Finds problems with connections, certificates, disks and rules. */
 final class MembershipProblems extends ProblemSearch {
@@ -35,6 +38,13 @@ final class MembershipProblems extends ProblemSearch {
 
   /** From this number on, worker nodes that are missing are reported together. */
   private static final int MANY_WORKER_NODES = 4;
+
+  /**
+   * With these agents, an operator must rebuild a former primary before its node returns. So the
+   * daemon is disabled on purpose.
+   */
+  private static final Set<AgentId> AGENTS_WITHOUT_REJOIN =
+      Set.of(AgentId.parse("ocf:heartbeat:mariadb"), AgentId.parse("ocf:heartbeat:pgsqlms"));
 
   MembershipProblems(ClusterObservation observation) {
     super(observation);
@@ -60,7 +70,9 @@ final class MembershipProblems extends ProblemSearch {
     SortedMap<String, NodeCondition> conditions = new TreeMap<>(observation.conditions());
     addCertificateProblems(conditions);
     conditions.forEach(this::addDiskProblem);
-    conditions.forEach(this::addBootProblem);
+    if (!hasDatabaseThatCannotRejoin()) {
+      conditions.forEach(this::addBootProblem);
+    }
     return problems;
   }
 
@@ -248,6 +260,15 @@ final class MembershipProblems extends ProblemSearch {
               ? ClusterProblem.error(ProblemId.DISK_SPACE_LOW, node, text, remedy)
               : ClusterProblem.warning(ProblemId.DISK_SPACE_LOW, node, text, remedy));
     }
+  }
+
+  private boolean hasDatabaseThatCannotRejoin() {
+    return observation
+        .state()
+        .configuration()
+        .allResources()
+        .flatMap(resource -> Stream.ofNullable(resource.agent()))
+        .anyMatch(AGENTS_WITHOUT_REJOIN::contains);
   }
 
   private void addBootProblem(String node, NodeCondition condition) {
