@@ -2,9 +2,11 @@ package dev.drover.daemon.diagnosis;
 
 import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.ProblemText;
 import dev.drover.model.problem.RemedyKind;
+import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.model.status.InstanceName;
@@ -14,17 +16,20 @@ import dev.drover.model.status.Refusal;
 import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds the operations that the safety gate refuses, and the nodes for which it would. */
 final class SafetyGateProblems {
   private final ClusterState state;
   private final List<NodeState> nodes;
   private final Configuration configuration;
+  private final List<ResourceAssessment> resources;
 
   SafetyGateProblems(ClusterObservation observation) {
     state = observation.state();
     nodes = state.status().nodes();
     configuration = state.configuration();
+    resources = observation.decision().assessment().resources();
   }
 
   List<ClusterProblem> find() {
@@ -113,7 +118,32 @@ final class SafetyGateProblems {
       }
     }
 
+    Optional<String> formerName = findFormerName(resource, refusal);
     return ClusterProblem.error(
-        ProblemId.GATE_REFUSAL, resource, text, RemedyKind.RELEASE_CLAIM.of(resource));
+        ProblemId.GATE_REFUSAL,
+        resource,
+        text + formerName.map(name -> " under the former name " + name).orElse(""),
+        RemedyKind.RELEASE_CLAIM.of(formerName.orElse(resource)));
+  }
+
+  /** Returns a removed resource that has failed, if the refused one has no claim of its own. */
+  private Optional<String> findFormerName(String resource, Refusal refusal) {
+    List<NodeState> holders =
+        nodes.stream().filter(node -> refusal.holders().contains(node.name())).toList();
+    if (holders.stream().anyMatch(node -> !node.claims(resource::equals).isEmpty())) {
+      return Optional.empty();
+    }
+    return holders.stream()
+        .flatMap(node -> node.claims(this::isRemoved).stream())
+        .filter(claim -> claim.evidence() == Claim.Evidence.FAILED)
+        .map(Claim::primitive)
+        .findFirst();
+  }
+
+  private boolean isRemoved(String primitive) {
+    return resources.stream()
+        .filter(ResourceAssessment::removed)
+        .flatMap(ResourceAssessment::primitives)
+        .anyMatch(removed -> removed.baseName().equals(primitive));
   }
 }

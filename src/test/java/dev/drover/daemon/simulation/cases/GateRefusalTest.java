@@ -54,6 +54,36 @@ class GateRefusalTest {
   }
 
   @Test
+  void renamedResourceWhoseStopHasBlockedIsCleanedUpByItsFormerName() {
+    String file =
+        """
+        cluster: ring
+        nodes: [n1, n2, n3]
+        resources:
+          - {primitive: web, agent: "ocf:test:web", operations: {monitor: 10s, stop: {on-fail: block}}}
+          - {primitive: power, agent: "stonith:fence_simulated", parameters: {pcmk_host_list: n1 n2 n3}}
+        constraints:
+          - {locate: web, on: n1, score: 50}
+        """;
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(3, 0)).start(file)) {
+      Runnable repair = cluster.begin(Step.Kind.AGENT_FAILS, "n1", "stop");
+
+      cluster.apply(file.replace("web", "site"));
+
+      cluster.awaitLog("start refused by the safety gate");
+      assertThat(cluster.status())
+          .containsIgnoringWhitespaces("it may be active on n1 under the former name web")
+          .contains("drover resource cleanup web")
+          .doesNotContain("drover resource cleanup site");
+
+      repair.run();
+      cluster.succeed("cleanup", Map.of("resource", "web"));
+      cluster.awaitRunning("site", "n1");
+      cluster.assertFenced();
+    }
+  }
+
+  @Test
   void nodeThatLeftDuringMaintenanceIsReportedUntilItReturns() {
     try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
       cluster.apply(edited(cluster, "ban=n1"));
