@@ -104,6 +104,10 @@ final class NodeInstaller {
       "mkdir -p %1$s && printf '[Service]\\nExecStart=\\nExecStart=/usr/bin/drover agent --site %2$s/site.yaml --stop-within 1200\\n' >%1$s/agent.conf"
           .formatted(UNIT_FOLDER, ClusterCommand.INSTALLATION_FOLDER);
 
+  /** The Ansible role writes the second file for a worker node. */
+  private static final String RUN_AS_VOTER =
+      "rm -f %1$s/agent.conf %1$s/worker.conf".formatted(UNIT_FOLDER);
+
   static NodeInstaller create(List<NewClusterNodes.NewNode> nodes) {
     return new NodeInstaller(
         nodes,
@@ -180,8 +184,7 @@ final class NodeInstaller {
    */
   void reinstall(ClusterFolder folder) throws IOException {
     for (NewClusterNodes.NewNode node : nodes) {
-      String unit =
-          node.role() == PeerRole.WORKER ? RUN_AS_WORKER : "rm -f " + UNIT_FOLDER + "/agent.conf";
+      String unit = node.role() == PeerRole.WORKER ? RUN_AS_WORKER : RUN_AS_VOTER;
       runAll(
           List.of(
               shell(node, "rm -rf " + STAGING_FOLDER),

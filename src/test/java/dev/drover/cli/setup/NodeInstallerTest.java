@@ -114,7 +114,8 @@ class NodeInstallerTest {
             "mv /etc/drover /etc/drover.old",
             "mv /etc/drover.new /etc/drover",
             "rm -f ",
-            "agent.conf")
+            "agent.conf",
+            "worker.conf")
         .endsWith("systemctl daemon-reload && " + START);
   }
 
