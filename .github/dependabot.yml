@@ -1,4 +1,4 @@
-# Proposes updates of dependencies. CONTRIBUTING.md says how to check for them without GitHub.
+# Proposes updates of dependencies. docs/contributing/architecture.md says how to check for them without GitHub.
 version: 2
 updates:
   - package-ecosystem: maven
