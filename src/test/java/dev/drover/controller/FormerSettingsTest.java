@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a service is stopped with its last settings after its definition is gone. */
@@ -187,6 +188,52 @@ class FormerSettingsTest {
         "cleanup",
         ControllerFixture.NOW);
     assertThat(fixture.finishOperations().events).anyMatch(line -> line.matches(START_OF_NEW_NAME));
+    assertThat(fixture.pendingFencings).isEmpty();
+  }
+
+  @Test
+  void noInstanceOfANewCloneStartsAfterABlockedStop() throws Exception {
+    ControllerFixture fixture =
+        ControllerFixture.settled(with(WORKER.replace("timeout: 100s", "on-fail: block")));
+    fixture.plannedResults.put("stop worker a", OperationResult.exited(1));
+
+    fixture.configure(
+        CLUSTER.formatted("{clone: all, of: {primitive: jobs, agent: 'systemd:jobs'}}", "power"));
+
+    assertThat(fixture.finishOperations().events)
+        .anyMatch(line -> line.startsWith("worker on a: stop failed"))
+        .noneMatch(line -> line.matches(START_OF_NEW_NAME));
+  }
+
+  private static String promotable(String name, String operations, String defaults) {
+    return """
+        nodes: {a: {attributes: {master-worker: 10}}, b: {attributes: {master-jobs: 10}}}
+        defaults: {operation: {%3$s}}
+        resources:
+          - {primitive: power, agent: "stonith:fence_test"}
+          - clone: %1$s-clone
+            options: {promotable: true}
+            of: {primitive: %1$s, agent: "ocf:test:%1$s", operations: {%2$s}}
+        """
+        .formatted(name, operations, defaults);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'demote: {on-fail: block}', ''", "'', 'on-fail: block'"})
+  void failedDemotionThatWouldBlockIsFollowedByAStopBeforeTheNewNameStarts(
+      String operations, String defaults) throws Exception {
+    ControllerFixture fixture =
+        ControllerFixture.settled(promotable("worker", operations, defaults));
+    fixture.plannedResults.put("demote worker a", OperationResult.exited(1));
+
+    fixture.configure(promotable("jobs", operations, defaults));
+
+    assertThat(fixture.finishOperations().events)
+        .containsSubsequence(
+            "worker on a: demote failed (exit 1, error occurred)",
+            "worker on a: stop succeeded",
+            "jobs on b: start requested",
+            "jobs on b: promote succeeded");
     assertThat(fixture.pendingFencings).isEmpty();
   }
 

@@ -87,6 +87,8 @@ public final class SafetyGate {
           holders.add(holder);
           // Each numbered instance of a unique clone runs once.
           isInstanceTaken |= isSameInstance && !wanted.resource().equals(wanted.primitive());
+          // Any instance of a new clone could start beside the blocked service.
+          isInstanceTaken |= isBlocked;
         }
       }
     }

@@ -69,6 +69,10 @@ public final class PrimitiveSettings {
     if (task == Task.DEMOTE && operation.onFail() == OnFail.IGNORE) {
       options.remove(OperationOptions.ON_FAIL);
     }
+    // A blocked demotion would leave the primary beside its successor, so the stop must follow.
+    if (task == Task.DEMOTE && operation.onFail() == OnFail.BLOCK) {
+      options.put(OperationOptions.ON_FAIL, "stop");
+    }
     return options;
   }
 
