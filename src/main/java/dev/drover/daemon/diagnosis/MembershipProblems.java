@@ -6,6 +6,7 @@ import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.model.AgentId;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.ProblemText;
@@ -70,9 +71,7 @@ final class MembershipProblems extends ProblemSearch {
     SortedMap<String, NodeCondition> conditions = new TreeMap<>(observation.conditions());
     addCertificateProblems(conditions);
     conditions.forEach(this::addDiskProblem);
-    if (!hasDatabaseThatCannotRejoin()) {
-      conditions.forEach(this::addBootProblem);
-    }
+    conditions.forEach(this::addBootProblem);
     return problems;
   }
 
@@ -262,18 +261,19 @@ final class MembershipProblems extends ProblemSearch {
     }
   }
 
-  private boolean hasDatabaseThatCannotRejoin() {
-    return observation
-        .state()
-        .configuration()
-        .allResources()
-        .flatMap(resource -> Stream.ofNullable(resource.agent()))
-        .anyMatch(AGENTS_WITHOUT_REJOIN::contains);
+  /** Only members run these databases. A witness is no node of the configuration. */
+  private boolean mayHaveDatabaseThatCannotRejoin(String node) {
+    Configuration configuration = observation.state().configuration();
+    return configuration.memberNodes().stream().anyMatch(member -> member.name().equals(node))
+        && configuration
+            .allResources()
+            .flatMap(resource -> Stream.ofNullable(resource.agent()))
+            .anyMatch(AGENTS_WITHOUT_REJOIN::contains);
   }
 
   private void addBootProblem(String node, NodeCondition condition) {
     String unit = condition.disabledUnit();
-    if (unit != null) {
+    if (unit != null && !mayHaveDatabaseThatCannotRejoin(node)) {
       warning(
           ProblemId.DAEMON_NOT_ENABLED,
           node,
