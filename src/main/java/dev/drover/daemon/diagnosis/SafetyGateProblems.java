@@ -119,11 +119,15 @@ final class SafetyGateProblems {
     }
 
     Optional<String> formerName = findFormerName(resource, refusal);
+    if (formerName.isPresent()) {
+      return ClusterProblem.error(
+          ProblemId.GATE_REFUSAL,
+          resource,
+          text + " under the former name " + formerName.get(),
+          RemedyKind.RELEASE_FORMER_CLAIM.of(formerName.get()));
+    }
     return ClusterProblem.error(
-        ProblemId.GATE_REFUSAL,
-        resource,
-        text + formerName.map(name -> " under the former name " + name).orElse(""),
-        RemedyKind.RELEASE_CLAIM.of(formerName.orElse(resource)));
+        ProblemId.GATE_REFUSAL, resource, text, RemedyKind.RELEASE_CLAIM.of(resource));
   }
 
   /** Returns a removed resource that has failed, if the refused one has no claim of its own. */

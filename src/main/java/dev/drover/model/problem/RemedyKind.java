@@ -49,6 +49,9 @@ public enum RemedyKind {
   RELEASE_CLAIM(
       "if this lasts, end the maintenance there if there is one; or stop it there yourself, and then clean it up",
       "drover resource cleanup %1$s"),
+  RELEASE_FORMER_CLAIM(
+      "make sure that %1$s has stopped on every node before you clean it up, because nothing checks that afterwards",
+      "drover resource cleanup %1$s"),
   REVIEW_FAILURE_RESPONSE(
       "if %1$s should recover without an operator, change its `on-fail` or `migration-threshold`",
       "drover resource config %1$s"),

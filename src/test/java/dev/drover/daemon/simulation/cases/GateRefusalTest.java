@@ -72,13 +72,52 @@ class GateRefusalTest {
 
       cluster.awaitLog("start refused by the safety gate");
       assertThat(cluster.status())
-          .containsIgnoringWhitespaces("it may be active on n1 under the former name web")
+          .containsIgnoringWhitespaces(
+              "it may be active on n1 under the former name web",
+              "Make sure that web has stopped on every node")
           .contains("drover resource cleanup web")
           .doesNotContain("drover resource cleanup site");
 
       repair.run();
       cluster.succeed("cleanup", Map.of("resource", "web"));
       cluster.awaitRunning("site", "n1");
+      cluster.assertFenced();
+    }
+  }
+
+  @Test
+  void renamedPrimaryWhoseDemotionAndStopKeepFailingGetsNoSuccessor() {
+    String file =
+        """
+        cluster: ring
+        defaults: {operation: {on-fail: block}}
+        nodes: {n1: {attributes: {master-db: 100}}, n2: {}, n3: {}}
+        resources:
+          - {primitive: web, agent: "ocf:test:web", operations: {monitor: 10s}}
+          - {primitive: power, agent: "stonith:fence_simulated", parameters: {pcmk_host_list: n1 n2 n3}}
+          - %s
+        constraints: [{locate: web, on: n3, score: 50}]
+        """;
+    String former =
+        "{clone: db-clone, options: {promotable: true}, of: {primitive: db, agent: 'ocf:test:db'}}";
+    try (ScriptedCluster cluster =
+        new ScriptedCluster(Setup.of(3, 0, Setup.Feature.PROMOTABLE))
+            .start(file.formatted(former))) {
+      cluster.awaitLog("db on n1: promote succeeded");
+      Runnable repairDemotion = cluster.begin(Step.Kind.AGENT_FAILS, "n1", "demote");
+      Runnable repairStop = cluster.begin(Step.Kind.AGENT_FAILS, "n1", "stop");
+
+      cluster.apply(file.formatted("{primitive: site, agent: 'ocf:test:site'}"));
+      cluster.runFor(Duration.ofSeconds(200));
+
+      assertThat(cluster.countCalls("start site")).isZero();
+      assertThat(cluster.countCalls("demote db")).isBetween(1L, 12L);
+      assertThat(cluster.status()).contains("drover resource cleanup db");
+
+      repairDemotion.run();
+      repairStop.run();
+      cluster.succeed("cleanup", Map.of("resource", "db"));
+      cluster.awaitCall("start site");
       cluster.assertFenced();
     }
   }
