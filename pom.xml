@@ -532,7 +532,10 @@
             <!-- as in `Drover.main` -->
             <picocli.disable.closures>true</picocli.disable.closures>
           </systemPropertyVariables>
+          <!-- Java encodes arguments by the locale. The launcher gives daemons UTF-8, so the tests get it too. -->
+          <excludedEnvironmentVariables>LC_ALL,LC_CTYPE</excludedEnvironmentVariables>
           <environmentVariables>
+            <LANG>C.UTF-8</LANG>
             <XDG_CACHE_HOME>${project.build.directory}/cache</XDG_CACHE_HOME>
             <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
           </environmentVariables>
