@@ -6,7 +6,7 @@
 
   <groupId>dev.drover</groupId>
   <artifactId>drover</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>jar</packaging>
   <name>Drover</name>
   <description>A cluster resource manager whose decisions are rules</description>

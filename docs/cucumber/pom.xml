@@ -6,7 +6,7 @@
   <version>1</version>
 
   <properties>
-    <drover.version>0.7.0</drover.version>
+    <drover.version>0.8.0</drover.version>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
