@@ -33,7 +33,7 @@ go_back() {
   for directory in {lib,resource.d}/drover; do
     in_node "$1" mount --bind "$STACK_FROM/packaging/ocf/$directory" "$AGENTS/$directory"
   done
-  try "the daemon did not restart" stack downgrade "$1" && try "the pair did not form again" within 120 stack formed
+  try "the daemon did not restart" stack restart "$1" "$FIRST" && try "the pair did not form again" within 120 stack formed
 }
 go_back_and_wait() { await_writes && go_back "$primary" && expect_waiting && go_back "$(standby)"; }
 

@@ -23,12 +23,12 @@ boot() {
   done
 }
 
-# Replaces the agent and restarts the daemon, as the package does. Without `from`, `downgrade` starts this checkout's program.
+# Replaces the agent and restarts the daemon, as the package does.
 upgrade() {
   local before
   before=$(server_id "$1")
   try "the agent was not replaced" in_node "$1" umount --lazy "$AGENTS"/{lib,resource.d}/drover &&
-    STACK_FROM='' try "the daemon did not restart" stack downgrade "$1" &&
+    try "the daemon did not restart" stack restart "$1" "$DROVER" &&
     try "the pair did not form again" within 120 stack formed && settle "$primary" &&
     try "the server on $1 was restarted" test "$(server_id "$1")" = "$before"
 }
