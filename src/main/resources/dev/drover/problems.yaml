@@ -412,9 +412,11 @@ The cluster:
   rules-failed:
     see: docs/writing-rules.md
     text: |-
-      The cluster's rules cannot be loaded, or fail. The waits and bans of your
-      policy do not apply meanwhile, and a policy that fails closed starts nothing
-      that it covers. Apply a corrected policy, or run
+      The cluster's rules fail, or a member cannot load them. The waits and bans
+      of your policy do not apply meanwhile, and a policy that fails closed starts
+      nothing that it covers. A leader that cannot load the rules starts, promotes
+      and moves no service, unless the manifest says `fail-closed: false`. Upgrade
+      no further node. Apply a corrected policy, or run
       `drover policy apply --built-in`.
   rules-outdated:
     see: docs/upgrade.md

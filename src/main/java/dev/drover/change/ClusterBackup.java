@@ -76,15 +76,6 @@ public record ClusterBackup(
     return MessageCodec.decodeSnapshot(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** The policy in the backup of another release may name rules that no longer exist. */
-  public ClusterBackup withAdaptedPolicy(Consumer<RuleProblem> onCorrection) {
-    return new StoredRules(rules)
-        .policy()
-        .map(policy -> StoredRules.of(policy.adaptTo(BuiltInRules.read(), onCorrection)).entries())
-        .map(adapted -> new ClusterBackup(configuration, overrides, adapted, grantedTickets))
-        .orElse(this);
-  }
-
   public static ClusterBackup of(ClusterStateSnapshot snapshot) {
     return new ClusterBackup(
         snapshot.configurationText(),

@@ -1,5 +1,6 @@
 package dev.drover.change;
 
+import org.jspecify.annotations.Nullable;
 import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationChange.Result;
 import dev.drover.change.ConfigurationChange.Target;
@@ -80,6 +81,8 @@ public final class ClusterRestoration {
                 .formatted(mode.guardOption()));
       }
     }
+    OperatorRequest rulesChange =
+        plan.hasNewRules() ? RestoredRules.check(store, backup.rules()) : null;
     var file = new ConfigurationFile(text.name(), text.text(), store.isForced(), true);
     List<ConfigurationOverride> changes = new ArrayList<>(plan.overrides());
     changes.addAll(plan.voiding());
@@ -95,7 +98,7 @@ public final class ClusterRestoration {
                     isPreviewed
                         ? store.request(new PreviewConfiguration(file, changes, true))
                         : CommandResponse.ok(""),
-                plan.isEmpty() ? null : () -> run(present, plan, file));
+                plan.isEmpty() ? null : () -> run(present, plan, file, rulesChange));
     return new Outcome(result, !plan.isEmpty(), differences);
   }
 
@@ -109,8 +112,12 @@ public final class ClusterRestoration {
     }
   }
 
-  /** Makes all changes, if the cluster still has the state that the plan was made for. */
-  private CommandResponse run(ClusterBackup present, RestorePlan plan, ConfigurationFile file)
+  /**
+   * Makes all changes, if the cluster still has the state that the plan was made for.
+   *
+   * @param rulesChange null if the cluster has the rules of the backup
+   */
+  private CommandResponse run(ClusterBackup present, RestorePlan plan, ConfigurationFile file, @Nullable OperatorRequest rulesChange)
       throws IOException {
     ConfigurationOverride formerMaintenance = maintenanceIn(present);
     InterruptionNotice.set(
@@ -122,8 +129,8 @@ public final class ClusterRestoration {
         return CommandResponse.rejected(
             "another operator changed the cluster concurrently, so nothing was restored\nhint: run the command again");
       }
-      if (plan.hasNewRules()) {
-        commit(new ApplyRules(backup.rules(), -1, false));
+      if (rulesChange != null) {
+        commit(rulesChange);
       }
       // The file of a migrated cluster says `started`, and would start another migration.
       for (ConfigurationOverride override : plan.overrides()) {

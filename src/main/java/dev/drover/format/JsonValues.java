@@ -1,5 +1,6 @@
 package dev.drover.format;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -23,6 +24,22 @@ public final class JsonValues {
         .filter(each -> !all.at(each).isMissingNode())
         .forEach(each -> selected.set(each.substring(each.lastIndexOf('/') + 1), all.at(each)));
     return selected.toPrettyString();
+  }
+
+  /**
+   * Returns the second object, in which a list begins with the elements that it has in the first.
+   *
+   * @throws IOException if a text is not an object with that list
+   */
+  public static String prependElements(String first, String second, String list)
+      throws IOException {
+    if (JSON.readTree(first).get(list) instanceof ArrayNode elements
+        && JSON.readTree(second) instanceof ObjectNode result
+        && result.get(list) instanceof ArrayNode further) {
+      result.set(list, elements.addAll(further));
+      return result.toPrettyString();
+    }
+    throw new IOException("found no list `%s`".formatted(list));
   }
 
   /**

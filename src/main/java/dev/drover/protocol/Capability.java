@@ -49,7 +49,10 @@ public enum Capability {
   ELIGIBILITY(7),
 
   /** A leader continues the restart of a promotable clone, one instance at a time. */
-  ROLLING_RESTART(7);
+  ROLLING_RESTART(7),
+
+  /** Members check the rules of a backup as stored ones, and a leader reports unloadable rules. */
+  STORED_RULES(8);
 
   private final int version;
 

@@ -164,6 +164,15 @@ public sealed interface MemberRequest {
     }
   }
 
+  /** Asks the same for rules that a cluster has accepted before, such as those of a backup. */
+  @Verb("member-check-stored-policy")
+  record CompileStoredRules(Map<String, String> files) implements MemberRequest {
+    @Override
+    public Map<String, String> arguments() {
+      return files;
+    }
+  }
+
   /** Asks for the condition of the machine and its daemon. */
   @Verb("member-condition")
   record ShowCondition() implements MemberRequest {}

@@ -1,5 +1,6 @@
 package dev.drover.protocol;
 
+import dev.drover.protocol.MemberRequest.CompileStoredRules;
 import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.MemberRequest.AnnounceExit;
 import dev.drover.protocol.MemberRequest.CompileRules;
@@ -68,6 +69,7 @@ public final class MemberRequests {
                 sent.getOrDefault("device", ""),
                 sent.get("failure")));
     add(CompileRules.class, sent -> new CompileRules(sent));
+    add(CompileStoredRules.class, sent -> new CompileStoredRules(sent));
     add(ShowCondition.class, sent -> new ShowCondition());
     add(ShowFollowedLeader.class, sent -> new ShowFollowedLeader());
     add(ShowOwnState.class, sent -> new ShowOwnState());

@@ -52,7 +52,7 @@ public final class MessageCodec {
    * The version of this program. Version 0 is the first release, which does not report its version.
    * {@link Capability} says what each later version has added.
    */
-  public static final int VERSION = 7;
+  public static final int VERSION = 8;
 
   /** The type with number 1 comes first; new types are added at the end. */
   private static final List<Class<? extends ClusterMessage>> MESSAGE_TYPES =

@@ -831,6 +831,42 @@ public sealed interface OperatorRequest {
   }
 
   /**
+   * Asks whether all members can use the rules of a backup. A leader of 0.7.0 does not know this.
+   *
+   * @param files text by path; empty for the built-in rules
+   */
+  record CheckStoredRules(Map<String, String> files) implements OperatorRequest {
+    public static final String VERB = "policy-check-stored";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(VERB, new CommandArguments(files));
+    }
+
+    public static CheckStoredRules read(CommandArguments arguments) {
+      return new CheckStoredRules(arguments.values());
+    }
+  }
+
+  /**
+   * Replaces the rules by those of a backup, which are checked as stored rules, not as new ones.
+   *
+   * @param files text by path; empty for the built-in rules
+   */
+  record RestoreRules(Map<String, String> files) implements OperatorRequest, Change {
+    public static final String VERB = "policy-restore";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(VERB, new CommandArguments(files));
+    }
+
+    public static RestoreRules read(CommandArguments arguments) {
+      return new RestoreRules(arguments.values());
+    }
+  }
+
+  /**
    * Shows the decisions that other rules would change.
    *
    * @param files text by path; empty for the built-in rules

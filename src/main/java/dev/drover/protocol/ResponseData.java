@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the nodes of the cluster, which clients follow; null if site files list them
  * @param release the version of the daemon that reports its condition
  * @param disabledUnit the unit of that daemon, if systemd would not start it at boot
+ * @param unloadableRules why that daemon cannot load the cluster's rules, for people
  */
 public record ResponseData(
     @Nullable ConfigurationState configuration,
@@ -37,7 +38,8 @@ public record ResponseData(
     @StoredName("unknownCommand") boolean isUnknownCommand,
     @Nullable NodeList nodes,
     @Nullable String release,
-    @Nullable String disabledUnit) {
+    @Nullable String disabledUnit,
+    @Nullable String unloadableRules) {
 
   /** Creates the data of a response that describes no daemon. */
   public ResponseData(
@@ -46,13 +48,13 @@ public record ResponseData(
       @Nullable CommittedChange change,
       boolean isUnknownCommand,
       @Nullable NodeList nodes) {
-    this(configuration, preview, change, isUnknownCommand, nodes, null, null);
+    this(configuration, preview, change, isUnknownCommand, nodes, null, null, null);
   }
 
   /** Returns the data with a list of nodes. */
   public ResponseData withNodes(NodeList list) {
     return new ResponseData(
-        configuration, preview, change, isUnknownCommand, list, release, disabledUnit);
+        configuration, preview, change, isUnknownCommand, list, release, disabledUnit, unloadableRules);
   }
 
   /** Says only that the leader has understood all arguments of this release. */

@@ -59,6 +59,10 @@ class MemberRequestTest {
         new MemberRequest.CompileRules(Map.of("own.drl", "text")),
         "member-check-policy",
         Map.of("own.drl", "text"));
+    assertSentAs(
+        new MemberRequest.CompileStoredRules(Map.of("own.drl", "text")),
+        "member-check-stored-policy",
+        Map.of("own.drl", "text"));
     assertSentAs(new MemberRequest.ShowCondition(), "member-condition", Map.of());
     assertSentAs(new MemberRequest.ShowFollowedLeader(), "member-followed-leader", Map.of());
     assertSentAs(new MemberRequest.ShowOwnState(), "member-own-state", Map.of());

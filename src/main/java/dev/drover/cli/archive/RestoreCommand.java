@@ -31,11 +31,8 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InputException {
-    ClusterBackup saved = ClusterBackup.parse(TextArchive.read(file), file.toString());
+    ClusterBackup backup = ClusterBackup.parse(TextArchive.read(file), file.toString());
     CommandSender sender = site.createSender();
-    ClusterBackup backup =
-        saved.withAdaptedPolicy(
-            problem -> sender.warn("the policy is restored with a correction: " + problem));
     return options.apply(
         site, (store, mode) -> new ClusterRestoration(store, backup, sender::warn).send(mode));
   }

@@ -27,7 +27,7 @@ final class RulesDeployment {
   @Option(
       names = {"--skip-offline", "--skip-missing"},
       description =
-          "Continue without unreachable members. A member that rejects the rules later keeps its current rules.")
+          "Continue without unreachable members. A member that cannot load the rules later reports that in `drover status`.")
   private boolean skipsMissing;
 
   @Option(names = "--dry-run", description = "Only print what would change.")

@@ -49,6 +49,9 @@ public final class ClusterRules {
   /** Whether {@link #prepare} is compiling, or pauses after a failure. */
   private boolean isPreparing;
 
+  /** The rules that this member has failed to load last, unless it has loaded them since. */
+  private @Nullable LoadFailure loadFailure;
+
   /**
    * Creates a provider that starts with the built-in rules.
    *
@@ -188,6 +191,19 @@ public final class ClusterRules {
   }
 
   /**
+   * Returns why this member cannot load the cluster's rules, and what follows from that; null if it
+   * can. Unlike {@link #problem}, a member knows this before it leads.
+   */
+  public @Nullable String describeLoadFailure() {
+    LoadFailure failure = loadFailure;
+    return failure != null && areCurrent(failure.files()) ? failure.describe() : null;
+  }
+
+  private boolean areCurrent(Map<String, String> files) {
+    return files.equals(replicatedState.current().snapshot().rules());
+  }
+
+  /**
    * Compiles the cluster's rules on another thread if this member has not compiled them yet. That
    * happens to a member that was unreachable when they were applied. Otherwise the next decision
    * would compile them on the event loop, where nothing else is handled meanwhile. Also retries
@@ -210,6 +226,7 @@ public final class ClusterRules {
     Consumer<TransitionPlanner> onLoaded =
         planner -> {
           isPreparing = false;
+          forgetLoadFailure(files);
           if (rules.uses(files) && rules.needsReload()) {
             rules.useLoaded(planner);
             context.logger().log("the cluster's rules are in use again");
@@ -221,8 +238,9 @@ public final class ClusterRules {
     Consumer<Throwable> onError =
         error -> {
           context.loop().schedule(RELOAD_INTERVAL, () -> isPreparing = false);
-          // If the rules are not in use yet, the next decision finds the problem, and reports it.
-          if (rules.uses(files) && rules.needsReload()) {
+          if (!rules.uses(files)) {
+            preparationFailed(context.node(), files, error);
+          } else if (rules.needsReload()) {
             rules.loadingFailed(error);
           }
         };
@@ -240,17 +258,46 @@ public final class ClusterRules {
             });
   }
 
+  /** Reports rules that no decision has needed yet, so that the operator can act before one does. */
+  private void preparationFailed(String node, Map<String, String> files, Throwable error) {
+    boolean isKnown = describeLoadFailure() != null;
+    loadFailure = LoadFailure.of(files, error);
+    String description = describeLoadFailure();
+    if (description != null && !isKnown) {
+      logger.warn(LoadFailure.toProblem(node, description).sentence());
+    }
+    if (RulesWithFallback.hasCause(error, IOException.class)) {
+      // The next call of `prepare` tries again.
+      preparedFiles = Map.of();
+    }
+  }
+
+  private void forgetLoadFailure(Map<String, String> loadedFiles) {
+    if (loadFailure != null && loadFailure.files().equals(loadedFiles)) {
+      loadFailure = null;
+    }
+  }
+
   /** Keeps compiled rules until the cluster switches to them, or others are compiled. */
   public void keepCompiled(Map<String, String> files, TransitionPlanner planner) {
     compiledFiles = Map.copyOf(files);
     compiledPlanner = planner;
+    forgetLoadFailure(files);
   }
 
   private TransitionPlanner loadOnce(Map<String, String> files) {
     TransitionPlanner compiled = compiledPlanner;
-    return compiled != null && files.equals(compiledFiles)
-        ? compiled
-        : plannerLoader.loadAccepted(files);
+    if (compiled != null && files.equals(compiledFiles)) {
+      return compiled;
+    }
+    try {
+      TransitionPlanner loaded = plannerLoader.loadAccepted(files);
+      forgetLoadFailure(files);
+      return loaded;
+    } catch (RuntimeException | StackOverflowError error) {
+      loadFailure = LoadFailure.of(files, error);
+      throw error;
+    }
   }
 
   /**

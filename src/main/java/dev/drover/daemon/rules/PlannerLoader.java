@@ -160,6 +160,17 @@ public final class PlannerLoader {
     }
   }
 
+  /** Does the same as {@link #tryRules} for rules that a cluster has accepted before. */
+  public void tryAcceptedRules(
+      ClusterStateSnapshot snapshot, ClusterState state, NodeLossRehearsal losses, Instant now) {
+    List<String> command = ruleLoader.trialCommand();
+    if (command.isEmpty()) {
+      RulesTrial.tryDecisions(loadAccepted(snapshot.rules()), state, losses, now);
+    } else {
+      RulesTrial.runAcceptedInNewProcess(command, snapshot, losses);
+    }
+  }
+
   /**
    * Compares the decisions by new rules with those by the present ones. That includes all that
    * {@link #tryRules} does, except that fewer worker nodes may be tried.

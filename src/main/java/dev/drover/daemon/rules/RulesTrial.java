@@ -42,6 +42,9 @@ public final class RulesTrial {
   /** The maximum length of an output that is shown to people. */
   private static final int MAX_TEXT_LENGTH = 64 << 10;
 
+  /** Precedes the other arguments of the process if a cluster has accepted the rules before. */
+  private static final String ACCEPTED_BEFORE = "--accepted-before";
+
   private static final int ACCEPTED = 0;
   private static final int FAILED = 1;
 
@@ -75,6 +78,14 @@ public final class RulesTrial {
   static void runInNewProcess(
       List<String> command, ClusterStateSnapshot snapshot, NodeLossRehearsal losses) {
     runSuccessfully(command, MessageCodec.encode(snapshot), losses.toArguments());
+  }
+
+  /** Does the same as {@link #runInNewProcess} for rules that a cluster has accepted before. */
+  static void runAcceptedInNewProcess(
+      List<String> command, ClusterStateSnapshot snapshot, NodeLossRehearsal losses) {
+    List<String> arguments = new ArrayList<>(List.of(ACCEPTED_BEFORE));
+    arguments.addAll(losses.toArguments());
+    runSuccessfully(command, MessageCodec.encode(snapshot), arguments);
   }
 
   /**
@@ -182,6 +193,11 @@ public final class RulesTrial {
       ClusterStateSnapshot first = readSnapshot(snapshots.get(0));
       ClusterState state = readState(first);
       Instant now = Instant.now();
+      if (arguments.indexOf(ACCEPTED_BEFORE) == 0) {
+        NodeLossRehearsal losses = NodeLossRehearsal.parse(arguments.subList(1, arguments.size()));
+        tryDecisions(loader.loadAccepted(first.rules()), state, losses, now);
+        return ACCEPTED;
+      }
       NodeLossRehearsal losses = NodeLossRehearsal.parse(arguments);
       if (snapshots.size() == 1) {
         tryDecisions(loader.loadNew(first.rules()), state, losses, now);

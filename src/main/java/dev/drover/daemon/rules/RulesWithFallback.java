@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides by the cluster's rules. If they fail, the previous rules take their place until others
  * are applied, or the built-in rules. A policy that fails closed keeps its resources from starting
- * meanwhile, and each decision tries it again.
+ * meanwhile, and each decision tries it again. Rules that cannot be loaded fail closed by default.
  */
 final class RulesWithFallback implements TransitionPlanner {
   private final TransitionPlanner shippedRules;
@@ -84,7 +84,6 @@ final class RulesWithFallback implements TransitionPlanner {
       fallbackFiles = ruleFiles;
     }
     ruleFiles = newFiles;
-    guarded = new StoredRules(newFiles).guarded();
     isRetried = false;
     hasDecided = newFiles.isEmpty();
     if (newFiles.isEmpty()) {
@@ -94,7 +93,7 @@ final class RulesWithFallback implements TransitionPlanner {
     }
     try {
       useLoaded(compiler.apply(newFiles));
-    } catch (RuntimeException error) {
+    } catch (RuntimeException | StackOverflowError error) {
       needsReload = false;
       loadingFailed(error);
     }
@@ -108,16 +107,18 @@ final class RulesWithFallback implements TransitionPlanner {
   /** Decides by a planner that was loaded from the current rules. */
   void useLoaded(TransitionPlanner planner) {
     clusterRules = planner;
+    guarded = new StoredRules(ruleFiles).guarded();
     problem = null;
     needsReload = false;
   }
 
   /** Handles a failure to load the current rules. Repeated I/O errors are reported once. */
   void loadingFailed(Throwable error) {
+    guarded = new StoredRules(ruleFiles).guardedIfUnloadable();
     boolean isRetry = needsReload;
     needsReload = hasCause(error, IOException.class);
     if (!isRetry || !needsReload) {
-      stopUsingClusterRules(String.valueOf(error.getMessage()));
+      stopUsingClusterRules(describe(error));
     }
   }
 
@@ -190,8 +191,7 @@ final class RulesWithFallback implements TransitionPlanner {
                 && !hasCause(error, TimeoutException.class)
                 && !hasCause(error, OutOfMemoryError.class);
         if (problem == null || !isRetried) {
-          stopUsingClusterRules(
-              error instanceof Error ? error.toString() : String.valueOf(error.getMessage()));
+          stopUsingClusterRules(describe(error));
         }
       } finally {
         if (!hasDecided) {
@@ -235,6 +235,10 @@ final class RulesWithFallback implements TransitionPlanner {
     return isRetried
         ? "they work again; each decision tries them"
         : "you replace them with `drover policy apply`";
+  }
+
+  static String describe(Throwable error) {
+    return error instanceof Error ? error.toString() : String.valueOf(error.getMessage());
   }
 
   static boolean hasCause(Throwable error, Class<?> type) {

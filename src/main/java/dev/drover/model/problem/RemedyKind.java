@@ -86,6 +86,9 @@ public enum RemedyKind {
   FINISH_MIGRATION("", "drover migrate finish"),
   GRANT_TICKET("", "drover ticket grant %1$s"),
   APPLY_POLICY("", "drover policy apply DIR"),
+  REPLACE_UNLOADABLE_RULES(
+      "upgrade no further node until you have applied rules that it can load",
+      "drover policy apply DIR"),
   RESTORE_SAFETY_RULE(
       "to use the built-in rule, remove its entry from `policy.yaml`", "drover policy apply DIR"),
   REVIEW_REPLACED_RULE(

@@ -163,6 +163,17 @@ public record PolicyManifest(
     return text.toString();
   }
 
+  /** Returns whether the text of a manifest says {@code fail-closed: false}. */
+  static boolean declinesToFailClosed(String text) {
+    try {
+      return YamlTreeReader.parse(text, new ProblemCollector(FILE_NAME))
+              instanceof YamlNode.Mapping manifest
+          && "false".equals(YamlNodes.getText(manifest, FAIL_CLOSED));
+    } catch (InputException invalid) {
+      return false;
+    }
+  }
+
   /** Creates a problem at an entry. */
   public RuleProblem problemAt(Entry entry, String expected, @Nullable String suggestion) {
     TextPosition position = entry.position();

@@ -57,6 +57,15 @@ public record StoredRules(Map<String, String> entries) {
     return PolicyManifest.parse(manifest, PolicyManifest.FILE_NAME).guarded();
   }
 
+  /**
+   * Returns what may not start while these rules cannot be loaded: every service, because none of
+   * their bans applies. Returns null only if the manifest says {@code fail-closed: false}.
+   */
+  public @Nullable GuardedResources guardedIfUnloadable() {
+    String manifest = toFiles().getOrDefault(PolicyManifest.FILE_NAME, "");
+    return PolicyManifest.declinesToFailClosed(manifest) ? null : GuardedResources.ALL;
+  }
+
   /** Returns the stored rule files, without the built-in ones. */
   public RuleFolder ruleFiles() {
     return new RuleFolder(

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.changes;
 
+import java.util.ArrayList;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.NodeMode;
 import dev.drover.change.OperatingSettings;
@@ -135,8 +136,13 @@ public final class ConfigurationCommandHandler {
   /** Responds with the actions that a configuration would cause, and with warnings. */
   public void preview(PreviewConfiguration command, LeaderCommandContext request) {
     Configuration next = read(command.file());
-    checkSafetyOptions(stored.effective(next, List.of()), request);
-    verification.preview(command, next, checkLevels(command.file(), next), request);
+    Configuration effective = stored.effective(next, List.of());
+    checkSafety(command.file(), effective, request);
+    List<String> warnings = new ArrayList<>(checkLevels(command.file(), next));
+    if (command.file().isRestored()) {
+      findStoredMistake(command.file(), next, effective, request).ifPresent(warnings::add);
+    }
+    verification.preview(command, next, warnings, request);
   }
 
   /** Applies a file for an operator who may change only the {@link OperatingSettings}. */
@@ -165,7 +171,7 @@ public final class ConfigurationCommandHandler {
     ConfigurationFile file = command.file();
     Configuration configuration = read(file);
     Configuration after = stored.effective(configuration, command.removals());
-    checkSafetyOptions(after, request);
+    checkSafety(file, after, request);
     Runnable commit =
         () -> {
           if (hasPairChangedLeader(request)) {
@@ -180,6 +186,38 @@ public final class ConfigurationCommandHandler {
     privateParameters.forget();
     ClusterState state = new ClusterState(after, request.state().status());
     verification.guard(file, state, request, () -> migration.guard(after, request, commit));
+  }
+
+  /** A cluster has run with the options of a backup, so only the change itself can be unsafe. */
+  private void checkSafety(
+      ConfigurationFile file, Configuration next, LeaderCommandContext request) {
+    if (!file.isRestored()) {
+      checkSafetyOptions(next, request);
+      return;
+    }
+    Optional<String> problem =
+        SafeToRunTwiceCheck.findUnmarkedDuringSplit(next, request.state())
+            .or(() -> RenamedPrimaryCheck.findProblem(next, request.state().configuration()));
+    if (problem.isPresent()) {
+      throw new IllegalArgumentException(problem.get());
+    }
+  }
+
+  /** Returns a warning with the first setting of a backup for which a new file is rejected. */
+  private Optional<String> findStoredMistake(
+      ConfigurationFile file,
+      Configuration configuration,
+      Configuration effective,
+      LeaderCommandContext request) {
+    try {
+      checkNewSettings(file, configuration);
+      checkSafetyOptions(effective, request);
+      return Optional.empty();
+    } catch (IllegalArgumentException mistake) {
+      return Optional.of(
+          "warning: the backup has a setting that a new file may not have: "
+              + mistake.getMessage());
+    }
   }
 
   private void checkSafetyOptions(Configuration next, LeaderCommandContext request) {
@@ -225,13 +263,18 @@ public final class ConfigurationCommandHandler {
         ListedNodes.applyTo(configuration, present.snapshot().nodes()), present.state());
     if (!file.isRestored()) {
       NewSettingsCheck.check(file.name(), configuration, present.state().configuration());
+      checkNewSettings(file, configuration);
     }
     checkLevels(file, configuration);
+    return configuration;
+  }
+
+  private void checkNewSettings(ConfigurationFile file, Configuration configuration) {
+    ReplicatedState.View present = stored.replicatedState().current();
     compatibilityCheck.checkAddedFormerNames(file.name(), file.text(), present.snapshot());
     compatibilityCheck.checkAddedOptions(
         file.name(), configuration, present.state().configuration());
     compatibilityCheck.checkAddedKeysOfChecks(file.name(), file.text(), present.snapshot());
-    return configuration;
   }
 
   private List<String> checkLevels(ConfigurationFile file, Configuration next) {

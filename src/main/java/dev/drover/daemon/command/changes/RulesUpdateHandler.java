@@ -1,5 +1,11 @@
 package dev.drover.daemon.command.changes;
 
+import dev.drover.protocol.Capability;
+import dev.drover.protocol.MemberRequest;
+import dev.drover.protocol.MemberRequest.CompileStoredRules;
+import dev.drover.protocol.OperatorRequest.CheckStoredRules;
+import dev.drover.protocol.OperatorRequest.RestoreRules;
+import java.util.function.Function;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.LogEntryAppender;
@@ -106,53 +112,96 @@ public final class RulesUpdateHandler {
 
   /** Changes the rules once every member has compiled them. */
   public void apply(ApplyRules command, LeaderCommandContext request) {
+    String hint =
+        "use `--skip-offline` to apply them anyway; a member that cannot load them later reports that in `drover status`";
+    if (areMembersReady(command.skipsMissingMembers(), hint, request)) {
+      compileOnMembers(
+          member -> new CompileRules(command.files()),
+          request,
+          () -> append(command.files(), command.expectedIndex(), request));
+    }
+  }
+
+  /** Responds whether every member can use the rules of a backup, and changes nothing. */
+  public void check(CheckStoredRules command, LeaderCommandContext request) {
+    compileStoredOnMembers(command.files(), request, () -> request.respondOk(""));
+  }
+
+  /** Stores the rules of a backup as they are, so that every release reads what it would have. */
+  public void restore(RestoreRules command, LeaderCommandContext request) {
+    compileStoredOnMembers(command.files(), request, () -> append(command.files(), -1, request));
+  }
+
+  private void compileStoredOnMembers(
+      Map<String, String> files, LeaderCommandContext request, Runnable onCompiled) {
+    if (areMembersReady(false, "start it, or remove it from the cluster", request)) {
+      compileOnMembers(
+          member ->
+              protocolVersions.hasReportedOlder(member, Capability.STORED_RULES)
+                  ? new CompileRules(files)
+                  : new CompileStoredRules(files),
+          request,
+          onCompiled);
+    }
+  }
+
+  /**
+   * Returns whether the members can be asked, and rejects the request otherwise.
+   *
+   * @param hint what to do about an unreachable member
+   */
+  private boolean areMembersReady(
+      boolean skipsMissingMembers, String hint, LeaderCommandContext request) {
     Optional<CommandResponse> rejection = rejectIfMemberIsTooOld();
     if (rejection.isPresent()) {
       request.respond(rejection.get());
-      return;
+      return false;
     }
     Set<String> reachable = reachableNodes.names();
-    Map<Boolean, List<String>> members =
-        members().stream().sorted().collect(Collectors.partitioningBy(reachable::contains));
-    List<String> reachableMembers = members.getOrDefault(true, List.of());
-    List<String> missingMembers = members.getOrDefault(false, List.of());
-    if (!command.skipsMissingMembers() && !missingMembers.isEmpty()) {
+    List<String> missingMembers =
+        members().stream().filter(member -> !reachable.contains(member)).sorted().toList();
+    if (!skipsMissingMembers && !missingMembers.isEmpty()) {
       request.respond(
           CommandResponse.unavailable(
-              "`%s` is unreachable, but every member must compile the rules first%nhint: use `--skip-offline` to apply them anyway; a member that cannot compile them later keeps its current rules"
-                  .formatted(String.join("`, `", missingMembers))));
-      return;
+              "`%s` is unreachable, but every member must compile the rules first%nhint: %s"
+                  .formatted(String.join("`, `", missingMembers), hint)));
+      return false;
     }
+    return true;
+  }
+
+  /** Asks each reachable member, and responds with their problems if there are any. */
+  private void compileOnMembers(
+      Function<String, MemberRequest> question, LeaderCommandContext request, Runnable onCompiled) {
+    List<String> reachableMembers =
+        members().stream().filter(reachableNodes.names()::contains).sorted().toList();
     List<String> problems = new ArrayList<>();
     int[] outstanding = {reachableMembers.size()};
     for (String member : reachableMembers) {
       pendingRequests.send(
           member,
-          new CompileRules(command.files()).sentFor(request.requestedBy()),
+          question.apply(member).sentFor(request.requestedBy()),
           response -> {
             if (response.exitCode() != CommandResponse.OK) {
               problems.add(member + ": " + response.text());
             }
-            if (--outstanding[0] == 0) {
-              allCompiled(command, request, problems);
+            if (--outstanding[0] > 0) {
+              return;
+            }
+            if (problems.isEmpty()) {
+              onCompiled.run();
+            } else {
+              request.respond(CommandResponse.invalid(String.join("\n", problems)));
             }
           });
     }
   }
 
-  private void allCompiled(
-      ApplyRules command, LeaderCommandContext request, List<String> problems) {
-    if (problems.isEmpty()) {
-      logEntryAppender.append(
-          new LogEntry.RulesChange(
-              command.expectedIndex(),
-              command.files(),
-              request.requestedBy(),
-              context.currentTimeMillis()),
-          request.respond());
-    } else {
-      request.respond(CommandResponse.invalid(String.join("\n", problems)));
-    }
+  private void append(Map<String, String> files, long expectedIndex, LeaderCommandContext request) {
+    logEntryAppender.append(
+        new LogEntry.RulesChange(
+            expectedIndex, files, request.requestedBy(), context.currentTimeMillis()),
+        request.respond());
   }
 
   /**
@@ -166,14 +215,41 @@ public final class RulesUpdateHandler {
     // A preview has time for fewer worker nodes than a trial.
     boolean wasTried =
         previewed.includes(files, view.snapshot()) && context.site().workerNodes().isEmpty();
-    startOnOwnThread(
+    loadAndKeep(
+        files,
         () -> {
-          if (!files.isEmpty() && !wasTried) {
+          if (!wasTried) {
             plannerLoader.tryRules(
                 RulesTrial.withRules(view.snapshot(), files), view.state(), rehearsal(), now);
           }
-          TransitionPlanner planner =
-              files.isEmpty() ? rules.builtInPlanner() : plannerLoader.loadNew(files);
+          return plannerLoader.loadNew(files);
+        },
+        onFinished);
+  }
+
+  /** Does the same as {@link #compile} for rules that a cluster has accepted before. */
+  public void compileStored(Map<String, String> files, Consumer<@Nullable String> onFinished) {
+    Instant now = context.clock().instant();
+    ReplicatedState.View view = replicatedState.current();
+    loadAndKeep(
+        files,
+        () -> {
+          plannerLoader.tryAcceptedRules(
+              RulesTrial.withRules(view.snapshot(), files), view.state(), rehearsal(), now);
+          return plannerLoader.loadAccepted(files);
+        },
+        onFinished);
+  }
+
+  private void loadAndKeep(
+      Map<String, String> files,
+      Supplier<TransitionPlanner> load,
+      Consumer<@Nullable String> onFinished) {
+    Instant now = context.clock().instant();
+    ReplicatedState.View view = replicatedState.current();
+    startOnOwnThread(
+        () -> {
+          TransitionPlanner planner = files.isEmpty() ? rules.builtInPlanner() : load.get();
           if (MigrationHandler.isDisregarded(planner, view.state(), now)) {
             throw new IllegalArgumentException(MigrationHandler.DISREGARDED);
           }

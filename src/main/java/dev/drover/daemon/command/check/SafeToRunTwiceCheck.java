@@ -37,7 +37,8 @@ public final class SafeToRunTwiceCheck {
                     .formatted(mistake.found(), mistake.expected()));
   }
 
-  private static Optional<String> findUnmarkedDuringSplit(
+  /** Does only the check that depends on the state of the cluster. */
+  public static Optional<String> findUnmarkedDuringSplit(
       Configuration next, ClusterState present) {
     return added(
             SafeToRunTwice.unmarkedServices(next),

@@ -1,5 +1,7 @@
 package dev.drover.daemon.command.routing;
 
+import dev.drover.protocol.MemberRequest.CompileStoredRules;
+import org.jspecify.annotations.Nullable;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.LogEntryAppender;
@@ -93,6 +95,7 @@ final class CommandHandlers {
   final SwitchoverHandler switchovers;
   final RestartHandler restarts;
   final RulesUpdateHandler rulesUpdate;
+  private final ClusterRules clusterRules;
   final CleanupHandler cleanup;
   final CheckTrialHandler checkTrials;
   final SkipWaitHandler waits;
@@ -115,6 +118,7 @@ final class CommandHandlers {
   CommandHandlers(CommandDependencies dependencies, ClusterObserver observer) {
     NodeContext context = dependencies.context();
     ClusterRules rules = dependencies.rules();
+    clusterRules = rules;
     Membership membership = dependencies.membership();
     ReachableNodes reachableNodes = membership.reachableNodes();
     NodeProtocolVersions versions = dependencies.messaging().protocolVersions();
@@ -236,7 +240,9 @@ final class CommandHandlers {
     } else if (request instanceof ShowOwnState) {
       respond.accept(ownStates.answer());
     } else if (request instanceof CompileRules rules) {
-      checkRules(rules, respond);
+      rulesUpdate.compile(rules.files(), respondWithProblem(respond));
+    } else if (request instanceof CompileStoredRules rules) {
+      rulesUpdate.compileStored(rules.files(), respondWithProblem(respond));
     } else if (request instanceof RecordDeviceTest test) {
       examinations.recordDeviceTest(test, respond);
     } else {
@@ -244,19 +250,16 @@ final class CommandHandlers {
     }
   }
 
-  private void checkRules(CompileRules rules, Consumer<CommandResponse> respond) {
-    rulesUpdate.compile(
-        rules.files(),
-        problem ->
-            respond.accept(
-                problem == null ? CommandResponse.ok("") : CommandResponse.invalid(problem)));
+  private static Consumer<@Nullable String> respondWithProblem(Consumer<CommandResponse> respond) {
+    return problem ->
+        respond.accept(problem == null ? CommandResponse.ok("") : CommandResponse.invalid(problem));
   }
 
   private void showCondition(Consumer<CommandResponse> respond) {
     NodeCondition condition = localNode.condition().get();
     var data =
         new ResponseData(
-            null, null, null, false, null, NodeCondition.RELEASE, condition.disabledUnit());
+            null, null, null, false, null, NodeCondition.RELEASE, condition.disabledUnit(), clusterRules.describeLoadFailure());
     respond.accept(CommandResponse.ok(condition.toText()).withData(data));
   }
 

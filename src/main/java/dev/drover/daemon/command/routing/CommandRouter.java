@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.routing;
 
+import dev.drover.daemon.command.reports.OlderLeaderStatus;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.ReaderResponseMasking;
@@ -51,6 +52,7 @@ public final class CommandRouter {
   private final LeadershipManager leadershipManager;
   private final ReplicatedState replicatedState;
   private final CommandHandlers handlers;
+  private final OlderLeaderStatus olderLeaderStatus;
 
   public CommandRouter(
       CommandDependencies dependencies, ClusterObserver observer, FailureDetector failureDetector) {
@@ -61,6 +63,7 @@ public final class CommandRouter {
     this.leadershipManager = dependencies.leadershipManager();
     this.replicatedState = dependencies.replicatedState();
     this.handlers = new CommandHandlers(dependencies, observer);
+    this.olderLeaderStatus = new OlderLeaderStatus(dependencies);
   }
 
   /**
@@ -354,13 +357,14 @@ public final class CommandRouter {
         leader,
         command,
         response -> {
-          boolean isStatusMissing =
-              response.exitCode() == CommandResponse.UNAVAILABLE
-                  && command.command().equals(ShowStatus.VERB);
-          if (isStatusMissing) {
+          if (!command.command().equals(ShowStatus.VERB)
+              || response.exitCode() == CommandResponse.INVALID) {
+            respond.accept(response);
+          } else if (response.exitCode() == CommandResponse.UNAVAILABLE) {
             showLastKnownStatus(command, respond);
           } else {
-            respond.accept(response);
+            ShowStatus status = ShowStatus.read(new CommandArguments(command.arguments()));
+            respond.accept(olderLeaderStatus.complete(leader, status, response));
           }
         });
   }

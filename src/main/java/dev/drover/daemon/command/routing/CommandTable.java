@@ -1,5 +1,7 @@
 package dev.drover.daemon.command.routing;
 
+import dev.drover.protocol.OperatorRequest.CheckStoredRules;
+import dev.drover.protocol.OperatorRequest.RestoreRules;
 import dev.drover.daemon.command.LeaderHandler;
 import dev.drover.daemon.command.RequiredRoles;
 import dev.drover.daemon.command.agents.AgentToolHandler;
@@ -193,6 +195,9 @@ final class CommandTable {
     onLeader(PreviewTicket.class, ADMINISTER, all -> all.tickets::preview);
     onLeader(SetTicket.class, ADMINISTER, all -> all.tickets::set);
     onLeader(PreviewRules.VERB, ADMINISTER, PreviewRules::read, all -> all.rulesUpdate::preview);
+    onLeader(
+        CheckStoredRules.VERB, ADMINISTER, CheckStoredRules::read, all -> all.rulesUpdate::check);
+    onLeader(RestoreRules.VERB, ADMINISTER, RestoreRules::read, all -> all.rulesUpdate::restore);
     onLeader(ApplyRules.VERB, ADMINISTER, ApplyRules::read, all -> all.rulesUpdate::apply);
     onLeader(CheckPolicySupport.class, ADMINISTER, all -> all.rulesUpdate::checkPolicySupport);
     onLeader(ShowState.class, OPERATE, all -> all.exporter::show);

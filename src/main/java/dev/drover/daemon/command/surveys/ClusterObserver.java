@@ -179,6 +179,9 @@ public final class ClusterObserver {
     Map<String, String> storedRules = replicatedState.current().snapshot().rules();
     Map<String, String> rulesInUse = dependencies.rules().filesForReports();
     List<ClusterProblem> otherProblems = new ArrayList<>();
+    if (rulesProblem == null) {
+      otherProblems.addAll(conditions.findUnloadableRules());
+    }
     dependencies.nodeListUpdater().describeChange().ifPresent(otherProblems::add);
     dependencies.membership().nodeTimeout().advice().ifPresent(otherProblems::add);
     otherProblems.addAll(findMembersWithoutHandover(state));

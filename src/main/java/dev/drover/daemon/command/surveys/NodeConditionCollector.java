@@ -1,5 +1,8 @@
 package dev.drover.daemon.command.surveys;
 
+import dev.drover.daemon.rules.LoadFailure;
+import dev.drover.model.fact.ClusterProblem;
+import java.util.TreeMap;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.messaging.PendingRequests;
@@ -32,6 +35,7 @@ final class NodeConditionCollector {
   private final BooleanSupplier isLeader;
   private final Map<String, NodeCondition> conditions = new HashMap<>();
   private final Map<String, String> releases = new HashMap<>();
+  private final Map<String, String> unloadableRules = new TreeMap<>();
 
   /** The number of the last request to each node. */
   private final Map<String, Long> lastRequests = new HashMap<>();
@@ -58,10 +62,12 @@ final class NodeConditionCollector {
     if (!isLeader.getAsBoolean()) {
       conditions.clear();
       releases.clear();
+      unloadableRules.clear();
       return;
     }
     List<String> listed = context.site().nodeList().names();
     conditions.keySet().retainAll(Set.copyOf(listed));
+    unloadableRules.keySet().retainAll(Set.copyOf(listed));
     List<String> nodes =
         listed.stream()
             .filter(node -> !node.equals(context.node()))
@@ -82,6 +88,7 @@ final class NodeConditionCollector {
       NodeCondition.parse(response.text(), response.result().disabledUnit())
           .ifPresent(found -> conditions.put(node, found));
       releases.compute(node, (name, former) -> response.result().release());
+      unloadableRules.compute(node, (name, former) -> response.result().unloadableRules());
     }
   }
 
@@ -93,6 +100,13 @@ final class NodeConditionCollector {
   /** Returns the conditions of the other nodes that answered. */
   Map<String, NodeCondition> others() {
     return Map.copyOf(conditions);
+  }
+
+  /** Returns a problem for each other member that cannot load the cluster's rules. */
+  List<ClusterProblem> findUnloadableRules() {
+    return unloadableRules.entrySet().stream()
+        .map(entry -> LoadFailure.toProblem(entry.getKey(), entry.getValue()))
+        .toList();
   }
 
   /** Returns the version that another member has reported last; null if there is none. */

@@ -38,6 +38,7 @@ class CommandPermissionsTest {
       administer: fence-confirm node-stop ticket-set ticket-plan policy-plan policy-apply state-export agent
       administer: policy-support
       operate: checks-run
+      administer: policy-check-stored policy-restore
       administer: checks-try
       read: nodes-show readiness
       operate: outage-plan switchover switchover-show restart restart-show

@@ -1,0 +1,20 @@
+package dev.drover.daemon.simulation;
+
+import dev.drover.daemon.ClusterMember;
+import dev.drover.protocol.ClusterMessage;
+
+/** Lets simulated members take each other for those of the last release. */
+public final class ReportedVersions {
+  private static final int VERSION_OF_LAST_RELEASE = 7;
+
+  private ReportedVersions() {}
+
+  /** Sends one member a report of another with the version of the protocol that 0.7.0 has. */
+  public static void reportLastRelease(SimulatedMachine sender, SimulatedMachine receiver) {
+    ClusterMember member = receiver.member().orElseThrow();
+    ClusterMessage report =
+        new ClusterMessage.NodeReportMessage(
+            sender.member().orElseThrow().nodeWorker().createReport(), VERSION_OF_LAST_RELEASE);
+    member.loop().execute(() -> member.messageReceived(sender.identity, null, report));
+  }
+}
