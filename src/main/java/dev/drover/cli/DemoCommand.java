@@ -1,7 +1,6 @@
 package dev.drover.cli;
 
 import dev.drover.change.FailedCommandException;
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.JavaProgram;
 import dev.drover.cli.common.SiteOption;
@@ -10,12 +9,13 @@ import dev.drover.cli.demo.CommandRunner;
 import dev.drover.cli.demo.DemoCluster;
 import dev.drover.cli.demo.DemoFolder;
 import dev.drover.cli.demo.FreePorts;
-import dev.drover.cli.setup.ClusterFolder;
-import dev.drover.cli.setup.NewClusterNodes;
 import dev.drover.client.CommandClient;
 import dev.drover.format.InputException;
 import dev.drover.format.PackagedText;
+import dev.drover.loading.DefaultScheduler;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
+import dev.drover.setup.ClusterFolder;
+import dev.drover.setup.NewClusterNodes;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteFileReader;
 import java.io.BufferedReader;

@@ -1,11 +1,11 @@
 package dev.drover.cli;
 
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.yaml.DiagnosticCatalogue;
 import dev.drover.format.yaml.DiagnosticCatalogue.Entry;
+import dev.drover.loading.DefaultScheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,10 @@
 package dev.drover.controller;
 
+import dev.drover.controller.dispatch.ActionDispatcher;
+import dev.drover.controller.dispatch.EventLine;
+import dev.drover.controller.dispatch.WorkingState;
 import dev.drover.controller.gate.ClaimRecorder;
+import dev.drover.controller.signer.HandoverEnforcer;
 import dev.drover.controller.transition.ClusterActionEffects;
 import dev.drover.controller.transition.MigrationTargets;
 import dev.drover.controller.transition.NotificationRecorder;

@@ -1,7 +1,12 @@
 package dev.drover.controller;
 
 import dev.drover.controller.OperationTracker.PendingOperation;
+import dev.drover.controller.dispatch.ActionDispatcher;
+import dev.drover.controller.dispatch.EventLine;
+import dev.drover.controller.dispatch.WorkingState;
 import dev.drover.controller.gate.LostChanges;
+import dev.drover.controller.signer.ControlledCluster;
+import dev.drover.controller.signer.HandoverEnforcer;
 import dev.drover.controller.transition.FormerSettingsRecorder;
 import dev.drover.controller.transition.FormerStopOrder;
 import dev.drover.controller.transition.MigrationTargets;
@@ -64,7 +69,7 @@ import org.jspecify.annotations.Nullable;
  * <p>This class is a state machine without clock, threads or I/O: callers pass the current time. It
  * is not thread-safe.
  */
-public final class ClusterController {
+public final class ClusterController implements ControlledCluster {
   /**
    * The maximum number of transitions in a row that start no operation; more of them are taken for
    * an endless loop.
@@ -153,6 +158,7 @@ public final class ClusterController {
   }
 
   /** Returns the current state, including changes that are not replicated yet. */
+  @Override
   public ClusterState state() {
     return current.state();
   }
@@ -168,12 +174,14 @@ public final class ClusterController {
   }
 
   /** Whether this controller decides, and waits for no operation or fencing. */
-  boolean isSettled() {
+  @Override
+  public boolean isSettled() {
     return planning.isPlanning() && !isBusy();
   }
 
   /** Whether a primitive is no longer configured. */
-  boolean isRemoved(String primitive) {
+  @Override
+  public boolean isRemoved(String primitive) {
     return claims.isRemoved(primitive);
   }
 
@@ -295,6 +303,7 @@ public final class ClusterController {
    *
    * @param reason the event that describes the change
    */
+  @Override
   public void changeStatus(Consumer<StatusDraft> edit, EventLine reason, Instant now) {
     changeStatus(edit, List.of(reason), now);
   }
@@ -384,6 +393,7 @@ public final class ClusterController {
   }
 
   /** Changes and replicates a part of the status that no decision reads. */
+  @Override
   public void changeStatusWithoutPlanning(Consumer<StatusDraft> edit, Instant now) {
     current.edit(edit);
     planAndDispatch(now);
@@ -543,6 +553,7 @@ public final class ClusterController {
   }
 
   /** Returns the assignments of all operations that have no result yet. */
+  @Override
   public List<OperationAssignment> pendingOperations() {
     return operationTracker.assignments();
   }

@@ -1,5 +1,7 @@
 package dev.drover.controller;
 
+import dev.drover.controller.dispatch.ActionDispatcher;
+import dev.drover.controller.dispatch.WorkingState;
 import dev.drover.executor.NonReloadableParameters;
 import dev.drover.model.NodeKind;
 import dev.drover.model.SessionState;

@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import dev.drover.explanation.reason.Sentences;
 import dev.drover.model.Role;
 import dev.drover.model.fact.MoveCause;
 import dev.drover.model.plan.Action;
@@ -8,7 +9,6 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.ClusterMemory.Move;
 import dev.drover.model.task.Task;
-import dev.drover.scheduler.explanation.reason.Sentences;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,8 @@
 package dev.drover.controller;
 
 import dev.drover.controller.OperationTracker.PendingOperation;
+import dev.drover.controller.dispatch.EventLine;
+import dev.drover.controller.dispatch.WorkingState;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.FencingRetry;
 import dev.drover.controller.transition.RecordedResourceNames;

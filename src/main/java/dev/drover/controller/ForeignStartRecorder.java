@@ -1,5 +1,7 @@
 package dev.drover.controller;
 
+import dev.drover.controller.dispatch.EventLine;
+import dev.drover.controller.dispatch.WorkingState;
 import dev.drover.executor.AgentResult;
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;

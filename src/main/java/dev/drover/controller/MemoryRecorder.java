@@ -1,6 +1,7 @@
 package dev.drover.controller;
 
 import dev.drover.controller.DepartureReasons.PostponedRestart;
+import dev.drover.controller.dispatch.WorkingState;
 import dev.drover.model.Role;
 import dev.drover.model.fact.ConditionHolds;
 import dev.drover.model.fact.MoveCause;

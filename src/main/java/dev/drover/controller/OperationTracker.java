@@ -1,5 +1,7 @@
 package dev.drover.controller;
 
+import dev.drover.controller.dispatch.ActionDispatcher;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.transition.ConcurrencyLimits;
 import dev.drover.controller.transition.FencingActionDetails;

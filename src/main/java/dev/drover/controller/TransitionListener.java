@@ -18,13 +18,13 @@ public interface TransitionListener {
   /** Handles a decision that replaces the previous one. All later calls belong to it. */
   default void transitionPlanned(ExecutableDecision decision, ClusterState state) {}
 
-  /** Handles an operation before the {@link ActionDispatcher} gets it. */
+  /** Handles an operation before the {@code ActionDispatcher} gets it. */
   default void operationAssigned(Action action, OperationAssignment assignment) {}
 
   /** Handles the result of an operation, whether a node or the controller itself has run it. */
   default void operationFinished(OperationAssignment assignment, OperationResult result) {}
 
-  /** Handles a fencing request before the {@link ActionDispatcher} gets it. */
+  /** Handles a fencing request before the {@code ActionDispatcher} gets it. */
   default void fencingAssigned(Action action, FencingAssignment assignment) {}
 
   /** Handles a pseudo action or cluster action, which the controller has performed itself. */

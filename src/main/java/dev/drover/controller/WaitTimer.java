@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import dev.drover.controller.dispatch.ActionDispatcher;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,5 +1,8 @@
 package dev.drover.controller;
 
+import dev.drover.controller.dispatch.ActionDispatcher;
+import dev.drover.controller.dispatch.EventLine;
+import dev.drover.controller.dispatch.WorkingState;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.AgentId;

@@ -1,6 +1,6 @@
 package dev.drover.daemon;
 
-import dev.drover.controller.EventLine;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.daemon.command.agents.AgentToolHandler;
 import dev.drover.daemon.command.surveys.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.core.NodeContext;

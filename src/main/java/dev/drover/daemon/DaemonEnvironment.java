@@ -1,8 +1,8 @@
 package dev.drover.daemon;
 
+import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeDirectory;
-import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.idle.Heap;
 import dev.drover.daemon.membership.HostProbe;
 import dev.drover.executor.Examiner;

@@ -1,5 +1,6 @@
 package dev.drover.daemon;
 
+import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.daemon.core.CertificateReloader;
 import dev.drover.daemon.core.Closer;
 import dev.drover.daemon.core.DaemonLogger;
@@ -11,7 +12,6 @@ import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.SystemdRestartCheck;
-import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.execution.InstalledAgentInventory;
 import dev.drover.daemon.execution.MachineExecutor;
 import dev.drover.daemon.idle.Heap;
@@ -217,7 +217,11 @@ public class SystemEnvironment implements DaemonEnvironment {
 
   @Override
   public NodeCondition condition() {
-    return NodeCondition.measure(credentials, site.dataFolder(), executor.findDisabledUnit());
+    return new NodeCondition(
+        credentials.certificate().getNotAfter().toInstant(),
+        site.dataFolder().toFile().getUsableSpace(),
+        site.dataFolder().toString(),
+        executor.findDisabledUnit());
   }
 
   @Override

@@ -3,7 +3,7 @@ package dev.drover.executor;
 import dev.drover.model.AgentId;
 import dev.drover.model.Role;
 import dev.drover.model.config.CheckConfig;
-import dev.drover.model.config.OtherSignerCodes;
+import dev.drover.model.signer.OtherSignerCodes;
 import dev.drover.model.task.TaskName;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -52,6 +52,7 @@ import dev.drover.scheduler.review.FailureFallback;
 import dev.drover.scheduler.review.LateConclusions;
 import dev.drover.scheduler.review.RuleGap;
 import dev.drover.scheduler.review.RuleGapFinder;
+import dev.drover.scheduler.signer.HandoverFacts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,16 +1,17 @@
 package dev.drover.scheduler;
 
 import dev.drover.model.config.Configuration;
-import dev.drover.model.config.SignerConfig;
 import dev.drover.model.config.TimeSettings;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
-import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.plan.TimedWaits;
+import dev.drover.model.signer.HandoverWait;
+import dev.drover.model.signer.SignerConfig;
+import dev.drover.model.signer.SignerRecord;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationRecord;
-import dev.drover.model.status.SignerRecord;
+import dev.drover.scheduler.signer.StateWithoutBlocks;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

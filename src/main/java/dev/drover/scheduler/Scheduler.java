@@ -12,9 +12,7 @@ import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.StageNames;
 import dev.drover.scheduler.DecisionStages.Conclusions;
-import dev.drover.scheduler.explanation.DecisionTracer;
-import dev.drover.scheduler.explanation.DecisionTracer.DecisionTrace;
-import dev.drover.scheduler.explanation.OnDemandExplanation;
+import dev.drover.scheduler.DecisionTracer.DecisionTrace;
 import dev.drover.scheduler.facts.DecisionInput;
 import dev.drover.scheduler.facts.MissingDigests;
 import dev.drover.scheduler.facts.OptionDefaults;
@@ -40,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class Scheduler {
   private final RuleEngine rules;
   private final OptionDefaults defaults;
+  private final DecisionExplainer explainer;
   private final @Nullable Consumer<DecisionFacts> observer;
 
   /**
@@ -47,20 +46,24 @@ public final class Scheduler {
    *
    * @param defaults the values of options that are not configured
    */
-  public Scheduler(RuleEngine rules, OptionDefaults defaults) {
-    this(rules, defaults, null);
+  public Scheduler(RuleEngine rules, OptionDefaults defaults, DecisionExplainer explainer) {
+    this(rules, defaults, explainer, null);
   }
 
   private Scheduler(
-      RuleEngine rules, OptionDefaults defaults, @Nullable Consumer<DecisionFacts> observer) {
+      RuleEngine rules,
+      OptionDefaults defaults,
+      DecisionExplainer explainer,
+      @Nullable Consumer<DecisionFacts> observer) {
     this.rules = rules;
     this.defaults = defaults;
+    this.explainer = explainer;
     this.observer = observer;
   }
 
   /** Returns a scheduler that decides alike, and passes the facts of each decision on. */
   public Scheduler observedBy(Consumer<DecisionFacts> newObserver) {
-    return new Scheduler(rules, defaults, newObserver);
+    return new Scheduler(rules, defaults, explainer, newObserver);
   }
 
   public RuleEngine rules() {
@@ -160,8 +163,7 @@ public final class Scheduler {
     CheckRunner checks =
         new CheckRunner(
             rules, reported -> factsForChecks(state, now, reported), () -> reviewRules(state, now));
-    return OnDemandExplanation.addTo(
-        decision.withChecks(checks), state, new TracerAtTime(this, now));
+    return explainer.addTo(decision.withChecks(checks), state, new TracerAtTime(this, now));
   }
 
   /** Decides, and returns all facts of that decision with those that only checks know. */

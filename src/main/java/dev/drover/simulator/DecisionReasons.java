@@ -1,5 +1,6 @@
 package dev.drover.simulator;
 
+import dev.drover.explanation.reason.FormerWording;
 import dev.drover.format.report.transition.ExplanationReport;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;
@@ -11,7 +12,6 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.InstanceName;
 import dev.drover.rules.compiler.FormerNameFormatter;
-import dev.drover.scheduler.explanation.reason.FormerWording;
 import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.ServiceNames;

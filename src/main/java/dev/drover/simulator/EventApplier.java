@@ -1,6 +1,6 @@
 package dev.drover.simulator;
 
-import dev.drover.controller.EventLine;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.controller.transition.ResourceCleanup;

@@ -18,6 +18,7 @@ import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
+import dev.drover.simulator.signer.DoubleVoteCheck;
 import dev.drover.verification.Observations;
 import dev.drover.verification.Verification;
 import java.util.ArrayList;

@@ -26,12 +26,13 @@ import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import dev.drover.simulator.cluster.SimulatedWorld;
 import dev.drover.simulator.cluster.SimulationLog.LoggedDecision;
 import dev.drover.simulator.cluster.StartedAction;
-import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.Scenario.Step;
 import dev.drover.simulator.scenario.ScenarioEvent;
+import dev.drover.simulator.signer.ChainHistory;
+import dev.drover.simulator.signer.chain.HandoverPreview;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -243,7 +244,9 @@ public final class ScenarioSimulator {
     List<StateChange> stateChanges = machines.takeStateChanges();
     List<DecisionRound> rounds =
         world.log().takeDecisions().stream().map(ScenarioSimulator::createRound).toList();
-    chainHistory = chainHistory.plus(world.chains(), stateChanges, rounds);
+    List<PerformedAction> actions =
+        rounds.stream().flatMap(round -> round.performedActions().stream()).toList();
+    chainHistory = chainHistory.plus(world.chains(), stateChanges, actions);
     return new StepReport(
         step,
         startTime,

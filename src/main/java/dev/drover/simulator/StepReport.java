@@ -11,11 +11,14 @@ import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario.Step;
 import dev.drover.simulator.scenario.ScenarioEvent;
+import dev.drover.simulator.signer.ChainHistory;
+import dev.drover.simulator.signer.SimulatedStep;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +54,8 @@ public record StepReport(
     List<String> errors,
     List<String> notes,
     ChainHistory chainHistory,
-    StepTrace trace) {
+    StepTrace trace)
+    implements SimulatedStep {
 
   /** Records when an event happened. */
   public record AppliedEvent(Instant time, ScenarioEvent event) {}
@@ -120,5 +124,15 @@ public record StepReport(
     public boolean holds() {
       return actual == null;
     }
+  }
+
+  @Override
+  public Stream<Decision> madeDecisions() {
+    return rounds.stream().map(DecisionRound::decision);
+  }
+
+  @Override
+  public Stream<Decision> finalDecisions() {
+    return views.stream().map(PartitionView::decision);
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.state;
 
+import dev.drover.model.signer.SignerRecord;
 import dev.drover.model.status.ClockLag;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterMemory.Fencing;
@@ -8,7 +9,6 @@ import dev.drover.model.status.ClusterMemory.SkippedWaits;
 import dev.drover.model.status.Destination;
 import dev.drover.model.status.RememberedAttributes;
 import dev.drover.model.status.RememberedStart;
-import dev.drover.model.status.SignerRecord;
 import dev.drover.model.status.TrackedCondition;
 import java.util.List;
 import java.util.Map;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.levels.TestLevel;
+import dev.drover.loading.DefaultScheduler;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.ResourceConfig;
 import java.io.PrintWriter;

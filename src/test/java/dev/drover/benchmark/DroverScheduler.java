@@ -1,7 +1,7 @@
 package dev.drover.benchmark;
 
 import dev.drover.cli.Drover;
-import dev.drover.cli.common.DefaultScheduler;
+import dev.drover.loading.DefaultScheduler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

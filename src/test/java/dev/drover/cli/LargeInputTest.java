@@ -2,9 +2,9 @@ package dev.drover.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.JavaProgram;
 import dev.drover.levels.TestLevel;
+import dev.drover.loading.DefaultScheduler;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;

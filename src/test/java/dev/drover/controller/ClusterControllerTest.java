@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;

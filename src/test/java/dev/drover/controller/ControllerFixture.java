@@ -1,6 +1,8 @@
 package dev.drover.controller;
 
 import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.controller.dispatch.ActionDispatcher;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.executor.NonReloadableParameters;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ClusterFiles;
@@ -29,17 +31,17 @@ import java.util.Optional;
 
 /** A cluster controller with a dispatcher that only records actions, and with a fixed time. */
 public class ControllerFixture implements ActionDispatcher {
-  static final Scheduler SCHEDULER = SchedulerLoader.create(Path.of("rules"));
+  public static final Scheduler SCHEDULER = SchedulerLoader.create(Path.of("rules"));
 
   public static final Instant NOW = Instant.parse("2026-05-04T10:00:00Z");
 
-  final Map<Long, OperationAssignment> pendingOperations = new LinkedHashMap<>();
+  public final Map<Long, OperationAssignment> pendingOperations = new LinkedHashMap<>();
   private final List<OperationAssignment> allAssignments = new ArrayList<>();
   public final Map<Long, FencingAssignment> pendingFencings = new LinkedHashMap<>();
   final List<FencingAssignment> cancelledFencings = new ArrayList<>();
   final List<String> notifiedFencedNodes = new ArrayList<>();
   final List<String> confirmedShutdowns = new ArrayList<>();
-  final List<String> events = new ArrayList<>();
+  public final List<String> events = new ArrayList<>();
 
   /** The same events, with their decisions. */
   final List<EventLine> eventLines = new ArrayList<>();
@@ -52,10 +54,10 @@ public class ControllerFixture implements ActionDispatcher {
   final Map<String, NonReloadableParameters> reloadableParameters = new HashMap<>();
 
   public final ClusterController controller;
-  ClusterState replicatedState;
+  public ClusterState replicatedState;
 
   /** The time at which results arrive. */
-  Instant now = NOW;
+  public Instant now = NOW;
 
   public ControllerFixture(String cluster) throws Exception {
     this(ClusterFiles.read(Path.of(cluster)), new LeaderToken(1, 1, 0));
@@ -65,7 +67,7 @@ public class ControllerFixture implements ActionDispatcher {
     this(state, token, SCHEDULER);
   }
 
-  ControllerFixture(ClusterState state, LeaderToken token, Scheduler scheduler) {
+  public ControllerFixture(ClusterState state, LeaderToken token, Scheduler scheduler) {
     replicatedState = state;
     controller =
         new ClusterController(
@@ -178,7 +180,8 @@ public class ControllerFixture implements ActionDispatcher {
   }
 
   /** Reports the result of an operation. */
-  void sendResult(boolean isMonitorChange, OperationAssignment assignment, OperationResult result) {
+  public void sendResult(
+      boolean isMonitorChange, OperationAssignment assignment, OperationResult result) {
     OperationReport operationReport = nextReport(isMonitorChange, assignment, result);
     controller.resultReceived(operationReport, now);
   }
@@ -206,7 +209,7 @@ public class ControllerFixture implements ActionDispatcher {
   }
 
   /** Returns the latest assignment of an operation, finished or not. */
-  OperationAssignment lastAssignment(String name) {
+  public OperationAssignment lastAssignment(String name) {
     return allAssignments.stream()
         .filter(assignment -> operationName(assignment).equals(name))
         .reduce((first, second) -> second)

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.plan.Notification;
 import dev.drover.model.status.ClusterState;

@@ -4,6 +4,7 @@ import static dev.drover.controller.ControllerFixture.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.ResourceCleanup;

@@ -3,6 +3,7 @@ package dev.drover.controller;
 import static dev.drover.controller.ControllerFixture.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.controller.dispatch.WorkingState;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.AgentId;

@@ -1,6 +1,5 @@
 package dev.drover.daemon;
 
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.core.DaemonLogger;
@@ -17,6 +16,7 @@ import dev.drover.executor.StartGuards;
 import dev.drover.executor.UnitWatch;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.systemd.FakeSystemctl;
+import dev.drover.loading.DefaultScheduler;
 import dev.drover.model.PacemakerState;
 import dev.drover.model.plan.ExaminationResult;
 import dev.drover.raft.log.LogFolder;

@@ -1,6 +1,5 @@
 package dev.drover.fuzz;
 
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.executor.tools.ToolRequestFuzzing;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.CibQuery;
@@ -10,6 +9,7 @@ import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ClusterFileWriter;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.loading.DefaultScheduler;
 import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.reader.ScenarioReader;

@@ -197,7 +197,7 @@ class FactContractTest {
         .isEmpty();
   }
 
-  /** Returns the classes that name each fact in some way. Explanations may read any fact. */
+  /** Returns the classes that name each fact in some way. */
   private static Map<String, Set<String>> findInScheduler(Pattern use) throws IOException {
     Map<String, Set<String>> users = new TreeMap<>();
     try (Stream<Path> files = Files.walk(SCHEDULER)) {
@@ -223,7 +223,6 @@ class FactContractTest {
 
   /** Whether a class reads facts only to describe a decision, which it cannot change. */
   private static boolean onlyReports(Path file) {
-    return file.startsWith(SCHEDULER.resolve("explanation"))
-        || (file.startsWith(SCHEDULER.resolve("review")) && !file.endsWith("FailureFallback.java"));
+    return file.startsWith(SCHEDULER.resolve("review")) && !file.endsWith("FailureFallback.java");
   }
 }

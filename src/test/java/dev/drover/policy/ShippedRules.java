@@ -1,6 +1,6 @@
 package dev.drover.policy;
 
-import dev.drover.cli.common.DefaultScheduler;
+import dev.drover.loading.DefaultScheduler;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
@@ -35,6 +35,6 @@ final class ShippedRules {
 
   /** Creates a scheduler with the given rules and the documented defaults of cluster options. */
   static Scheduler scheduler(RuleEngine rules) {
-    return new Scheduler(rules, DefaultScheduler.optionDefaults());
+    return DefaultScheduler.withRules(rules);
   }
 }

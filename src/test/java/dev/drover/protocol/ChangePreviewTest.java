@@ -2,9 +2,9 @@ package dev.drover.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.loading.DefaultScheduler;
 import dev.drover.model.plan.Decision;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.ResponseData.ChangePreview;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.explanation.OnDemandExplanation;
 import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
@@ -152,7 +153,9 @@ class UnusualConclusionsTest {
               - {primitive: web, agent: "ocf:test:service"}
             """);
     return new Scheduler(
-            TestRuleEngines.loadUncached(rules), new OptionDefaults(Map.of(), Set.of()))
+            TestRuleEngines.loadUncached(rules),
+            new OptionDefaults(Map.of(), Set.of()),
+            OnDemandExplanation::addTo)
         .decide(ClusterFiles.read(cluster), Instant.EPOCH);
   }
 

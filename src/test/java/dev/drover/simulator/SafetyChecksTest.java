@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
+import dev.drover.loading.DefaultScheduler;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision;
@@ -161,11 +161,10 @@ class SafetyChecksTest {
   @ValueSource(booleans = {false, true})
   void splitGroupIsViolation(boolean migrates) throws InputException {
     Scheduler splitting =
-        new Scheduler(
+        DefaultScheduler.withRules(
             TestRuleEngines.withoutRule(
                 RuleEngine.load(Path.of("rules")),
-                "A member of a group follows the member before it"),
-            DefaultScheduler.optionDefaults());
+                "A member of a group follows the member before it"));
     assertEquals(
         List.of(
             "after %s web on b the group site is split: ip runs on a"

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.controller.ControllerFixture;
-import dev.drover.controller.EventLine;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;

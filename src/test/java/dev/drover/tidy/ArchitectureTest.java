@@ -47,6 +47,7 @@ class ArchitectureTest {
           "devices",
           "rules",
           "scheduler",
+          "explanation",
           "verification",
           "transport",
           "raft",
@@ -58,16 +59,24 @@ class ArchitectureTest {
           "simulator",
           "change",
           "recording",
+          "analysis",
           "client",
           "daemon",
+          "loading",
+          "testing",
+          "replay",
+          "setup",
           "editor",
           "cli");
 
   /** Whatever decides: the same state, rules and clock value give the same decision. */
-  private static final String[] PURE = {
+  private static final String[] DECIDING = {
     ownPackage("model.."),
     ownPackage("scheduler.."),
+    ownPackage("explanation.."),
     ownPackage("controller"),
+    ownPackage("controller.dispatch.."),
+    ownPackage("controller.signer.."),
     ownPackage("controller.gate.."),
     ownPackage("state.."),
     ownPackage("controller.transition.."),
@@ -75,7 +84,15 @@ class ArchitectureTest {
     ownPackage("simulator.cluster.."),
     ownPackage("simulator.preview.."),
     ownPackage("simulator.scenario.."),
+    ownPackage("simulator.signer"),
   };
+
+  /** Whatever depends only on its arguments. The analysis also words its results for reports. */
+  private static final String[] PURE =
+      Stream.concat(
+              Stream.of(DECIDING),
+              Stream.of(ownPackage("analysis.."), ownPackage("simulator.signer..")))
+          .toArray(String[]::new);
 
   /** Whatever reads or writes a format. */
   private static final String[] PARSERS = {
@@ -137,7 +154,10 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                ownPackage("rules.."), ownPackage("scheduler.."), ownPackage("verification.."))
+                ownPackage("rules.."),
+                ownPackage("scheduler.."),
+                ownPackage("explanation.."),
+                ownPackage("verification.."))
             .because(
                 "deciding and executing are independent; the layers forbid the other direction"));
   }
@@ -194,7 +214,7 @@ class ArchitectureTest {
     check(
         noClasses()
             .that()
-            .resideInAnyPackage(PURE)
+            .resideInAnyPackage(DECIDING)
             .and()
             .haveNameNotMatching(".*\\.DecisionReasons")
             .should()
@@ -255,6 +275,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage(
                 ownPackage("daemon.."),
+                ownPackage("analysis.."),
                 ownPackage("client.."),
                 ownPackage("recording.."),
                 ownPackage("controller.."),
@@ -310,6 +331,7 @@ class ArchitectureTest {
             .that()
             .resideInAnyPackage(
                 ownPackage("daemon.."),
+                ownPackage("analysis.."),
                 ownPackage("recording.."),
                 ownPackage("devices.."),
                 ownPackage("fencing.."),

@@ -30,6 +30,7 @@ class OptionNamesTest {
           "fencing/device/",
           "simulator/reader/",
           "model/config/",
+          "model/signer/",
           // says which settings nothing reads
           "verification/settings/",
           // typed views of a fact's options, for rules and mechanism alike
@@ -43,7 +44,7 @@ class OptionNamesTest {
           // metrics show the thresholds, and a forecast is outdated when one is reached
           "scheduler/conditions/MigrationThresholds.java",
           // explanations name the option that the rules have read
-          "scheduler/explanation/",
+          "explanation/",
           // nothing is decided about alert agents, so only their caller reads their options
           "daemon/alerts/AlertSender.java",
           // commands that change them in a configuration
@@ -55,7 +56,7 @@ class OptionNamesTest {
           "change/OperatingSettings.java",
           "daemon/command/routing/CommandPermissions.java",
           // a clone with one instance runs on one node, whatever the rules decide
-          "daemon/diagnosis/SingleNodeServices.java",
+          "analysis/diagnosis/SingleNodeServices.java",
           // the safety checks judge what the rules have decided, so they must not ask the rules
           "controller/gate/ActivationLimits.java",
           "simulator/OrderCheck.java",
@@ -67,6 +68,7 @@ class OptionNamesTest {
           "change/ClusterRestoration.java",
           // a migration reads and writes Pacemaker's options, and previews the end of maintenance
           "cli/migration/",
+          "setup/pacemaker/",
           "daemon/command/changes/MigrationHandler.java",
           // a new watchdog level is rejected before the rules see its configuration
           "daemon/command/check/WatchdogLevelCheck.java",

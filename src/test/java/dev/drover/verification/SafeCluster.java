@@ -2,9 +2,9 @@ package dev.drover.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.loading.DefaultScheduler;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.RuleEngine;
@@ -27,7 +27,7 @@ final class SafeCluster {
 
   static final RuleEngine RULES =
       TestRuleEngines.withListener(RuleEngine.load(Path.of("rules")), SafeCluster::recordFiring);
-  static final Scheduler SCHEDULER = new Scheduler(RULES, DefaultScheduler.optionDefaults());
+  static final Scheduler SCHEDULER = DefaultScheduler.withRules(RULES);
 
   private static final String TEXT =
       """

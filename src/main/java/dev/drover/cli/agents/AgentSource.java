@@ -1,13 +1,13 @@
 package dev.drover.cli.agents;
 
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
 import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.AgentMetadataReader;
 import dev.drover.format.xml.InvalidMetadataException;
+import dev.drover.loading.LocalAgents;
 import dev.drover.model.AgentId;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest;

@@ -1,12 +1,12 @@
 package dev.drover.cli.agents;
 
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.LocalAgents;
-import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.UsageException;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.format.InputException;
+import dev.drover.loading.LocalAgents;
+import dev.drover.loading.SimulationInput;
 import dev.drover.model.CompoundDuration;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.Configuration;

@@ -5,6 +5,7 @@ import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
+import dev.drover.format.TextArchive;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.protocol.OperatorRequest.ExportState;

@@ -5,6 +5,7 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.StartTime;
 import dev.drover.format.InputException;
+import dev.drover.format.TextArchive;
 import dev.drover.recording.RecordingFolder;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;

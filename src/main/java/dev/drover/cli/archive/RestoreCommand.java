@@ -6,6 +6,7 @@ import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.configuration.ApplyOptions;
 import dev.drover.format.InputException;
+import dev.drover.format.TextArchive;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

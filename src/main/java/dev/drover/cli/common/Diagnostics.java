@@ -2,6 +2,7 @@ package dev.drover.cli.common;
 
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
+import dev.drover.loading.DefaultScheduler;
 import dev.drover.rules.source.InvalidRulesException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;

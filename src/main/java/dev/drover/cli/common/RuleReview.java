@@ -11,6 +11,7 @@ import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.StageNames;
+import dev.drover.testing.UnfiredRules;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;

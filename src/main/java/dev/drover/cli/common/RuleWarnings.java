@@ -2,6 +2,8 @@ package dev.drover.cli.common;
 
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.SpellingSuggestion;
+import dev.drover.loading.BackgroundRules;
+import dev.drover.loading.DefaultScheduler;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
@@ -47,7 +49,7 @@ public final class RuleWarnings {
     FutureTask<List<String>> search = new FutureTask<>(() -> find(folder));
     DaemonThreads.start("rule warnings", search);
     return () ->
-        SchedulerLoader.waitForRules(search).forEach(warning -> Diagnostics.warning(err, warning));
+        BackgroundRules.waitFor(search).forEach(warning -> Diagnostics.warning(err, warning));
   }
 
   /** Returns the warnings that {@link #print} prints. */

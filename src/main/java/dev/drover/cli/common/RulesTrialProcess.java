@@ -4,6 +4,7 @@ import dev.drover.cli.common.SchedulerLoader.TransitionPlannerLoader;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.daemon.rules.RulesTrial;
+import dev.drover.loading.DefaultScheduler;
 import dev.drover.rules.RuleClassPreloader;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.InputStream;

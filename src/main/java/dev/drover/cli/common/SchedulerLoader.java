@@ -2,10 +2,9 @@ package dev.drover.cli.common;
 
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
-import dev.drover.format.DaemonThreads;
-import dev.drover.format.OptionCatalogue;
 import dev.drover.format.ShellCommand;
-import dev.drover.rules.RuleClassPreloader;
+import dev.drover.loading.BackgroundRules;
+import dev.drover.loading.DefaultScheduler;
 import dev.drover.rules.RuleCoverage;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.source.BuiltInRules;
@@ -13,16 +12,12 @@ import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.SafetyRules;
 import dev.drover.scheduler.Scheduler;
-import dev.drover.scheduler.facts.OptionDefaults;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -43,7 +38,7 @@ public final class SchedulerLoader {
 
     @Override
     public TransitionPlanner load(Path folder) {
-      return new Scheduler(RuleEngine.load(folder), optionDefaults(restartTimeout))
+      return DefaultScheduler.withRules(RuleEngine.load(folder), restartTimeout)
           ::decideWithAgentCalls;
     }
 
@@ -59,18 +54,16 @@ public final class SchedulerLoader {
     }
   }
 
-  private static volatile @Nullable FutureTask<RuleEngine> preloadedRules;
-
   private SchedulerLoader() {}
 
   /** Creates the scheduler of a running cluster that has no rules of its own. */
   public static Scheduler createWithBuiltInRules(Duration restartTimeout) {
-    return new Scheduler(loadBuiltInRules(), optionDefaults(restartTimeout));
+    return DefaultScheduler.withRules(BackgroundRules.loadBuiltIn(), restartTimeout);
   }
 
   /** Creates a scheduler with the rules in a directory. */
   public static Scheduler create(Path rules) {
-    return new Scheduler(RuleEngine.load(rules), DefaultScheduler.optionDefaults());
+    return DefaultScheduler.withRules(RuleEngine.load(rules));
   }
 
   /**
@@ -81,7 +74,7 @@ public final class SchedulerLoader {
   public static Scheduler createWithCoverage(Path rules, RuleCoverage coverage, PrintWriter err) {
     RuleEngine engine = RuleEngine.loadWithCoverage(rules, coverage);
     renamedWords(engine, rules).ifPresent(notice -> Diagnostics.warning(err, notice));
-    return new Scheduler(engine, DefaultScheduler.optionDefaults());
+    return DefaultScheduler.withRules(engine);
   }
 
   /**
@@ -104,7 +97,7 @@ public final class SchedulerLoader {
                   warnings.accept(
                       "the copy %s%nhint: run `drover policy upgrade`".formatted(gaps.describe())));
     }
-    return new Scheduler(engine, optionDefaults(restartTimeout));
+    return DefaultScheduler.withRules(engine, restartTimeout);
   }
 
   /**
@@ -120,8 +113,7 @@ public final class SchedulerLoader {
                     arg.startsWith("--rules")
                         || Set.of("--coverage", "--watch", "--steps", "--sentences").contains(arg));
     if (simulates && !usesOtherRules) {
-      RuleClassPreloader.start();
-      preloadedRules = startLoading(DefaultScheduler.installationFolder().resolve("rules"));
+      BackgroundRules.preloadBuiltIn();
     }
   }
 
@@ -136,26 +128,17 @@ public final class SchedulerLoader {
     FutureTask<RuleEngine> loading =
         folder == null ? startLoadingBuiltInRules() : startLoading(folder);
     return () -> {
-      RuleEngine engine = waitForRules(loading);
+      RuleEngine engine = BackgroundRules.waitFor(loading);
       if (folder != null) {
         RuleWarnings.printIfManifestIsMissing(folder, err);
         renamedWords(engine, folder).ifPresent(notice -> Diagnostics.warning(err, notice));
       }
-      return new Scheduler(engine, DefaultScheduler.optionDefaults());
+      return DefaultScheduler.withRules(engine);
     };
   }
 
   private static FutureTask<RuleEngine> startLoadingBuiltInRules() {
-    FutureTask<RuleEngine> preloaded = preloadedRules;
-    return preloaded != null
-        ? preloaded
-        : startLoading(DefaultScheduler.installationFolder().resolve("rules"));
-  }
-
-  /** Returns the built-in rules, which may have been preloaded. */
-  static RuleEngine loadBuiltInRules() {
-    FutureTask<RuleEngine> preloaded = preloadedRules;
-    return preloaded == null ? RuleEngine.load(BuiltInRules.path()) : waitForRules(preloaded);
+    return BackgroundRules.findPreloaded().orElseGet(() -> startLoading(BuiltInRules.path()));
   }
 
   private static Optional<String> renamedWords(RuleEngine engine, Path folder) {
@@ -168,37 +151,6 @@ public final class SchedulerLoader {
   }
 
   private static FutureTask<RuleEngine> startLoading(Path rules) {
-    Supplier<RuleEngine> loader = RuleReview.loaderOf(rules);
-    FutureTask<RuleEngine> loading =
-        new FutureTask<>(
-            () -> {
-              RuleEngine engine = loader.get();
-              engine.openSession().close();
-              return engine;
-            });
-    DaemonThreads.start("rules", loading);
-    return loading;
-  }
-
-  /** Returns the result of a task that reads rules, or throws its unchecked exception. */
-  static <T> T waitForRules(FutureTask<T> loading) {
-    try {
-      return loading.get();
-    } catch (ExecutionException failed) {
-      if (failed.getCause() instanceof RuntimeException problem) {
-        throw problem;
-      }
-      throw new IllegalStateException(failed.getCause());
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(stopped);
-    }
-  }
-
-  static OptionDefaults optionDefaults(Duration restartTimeout) {
-    OptionDefaults catalogueDefaults = DefaultScheduler.optionDefaults();
-    Map<String, String> values = new LinkedHashMap<>(catalogueDefaults.values());
-    values.put(OptionCatalogue.NODE_RETURN_TIMEOUT, restartTimeout.toMillis() + "ms");
-    return new OptionDefaults(values, catalogueDefaults.booleanNames());
+    return BackgroundRules.start(RuleReview.loaderOf(rules));
   }
 }

@@ -7,6 +7,7 @@ import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.core.NodeListFile;
 import dev.drover.format.InputException;
 import dev.drover.protocol.socket.CommandSocket;
+import dev.drover.setup.SiteFile;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;

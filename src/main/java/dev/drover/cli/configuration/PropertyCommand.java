@@ -2,7 +2,6 @@ package dev.drover.cli.configuration;
 
 import dev.drover.change.edit.ClusterDocument;
 import dev.drover.cli.common.CommandWithSubcommands;
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
@@ -12,6 +11,7 @@ import dev.drover.format.cib.CibReader;
 import dev.drover.format.configuration.OptionMistake;
 import dev.drover.format.yaml.FormerOptionNames;
 import dev.drover.format.yaml.YamlNodes;
+import dev.drover.loading.DefaultScheduler;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SettingSet;
 import dev.drover.state.ConfigurationOverride;

@@ -2,7 +2,6 @@ package dev.drover.cli.console;
 
 import dev.drover.cli.common.DecisionFolding;
 import dev.drover.cli.common.DecisionFolding.Series;
-import dev.drover.cli.common.RecordingReplay;
 import dev.drover.cli.console.Route.Parameters;
 import dev.drover.cli.console.Route.RejectedRequestException;
 import dev.drover.client.ClusterAccess;
@@ -21,6 +20,7 @@ import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.status.InstanceName;
 import dev.drover.recording.RecordingList;
 import dev.drover.recording.RecordingSummary;
+import dev.drover.replay.RecordingReplay;
 import dev.drover.simulator.page.HistoryTimeline;
 import dev.drover.simulator.page.Placement;
 import dev.drover.transport.http.HttpServer.Response;

@@ -1,6 +1,5 @@
 package dev.drover.cli.daemon;
 
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SchedulerLoader.TransitionPlannerLoader;
 import dev.drover.cli.common.ShutdownTimeoutOption;
@@ -14,6 +13,7 @@ import dev.drover.daemon.core.DaemonLogger.LogOutput;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
+import dev.drover.loading.DefaultScheduler;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;

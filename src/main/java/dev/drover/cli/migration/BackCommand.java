@@ -25,6 +25,8 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.task.Task;
+import dev.drover.setup.pacemaker.MigratingCluster;
+import dev.drover.setup.pacemaker.PacemakerExport;
 import dev.drover.state.ClusterStateMachine;
 import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.state.ConfigurationOverride;

@@ -23,6 +23,8 @@ import dev.drover.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.protocol.OperatorRequest.SetAttribute;
 import dev.drover.protocol.OperatorRequest.SetTicket;
+import dev.drover.setup.pacemaker.MigratingCluster;
+import dev.drover.setup.pacemaker.PacemakerExport;
 import dev.drover.state.ClusterStateMachine;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.EligibilityRecord;

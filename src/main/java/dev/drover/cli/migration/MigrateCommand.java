@@ -6,6 +6,7 @@ import dev.drover.cli.common.SiteOption;
 import dev.drover.format.InputException;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.FinishMigration;
+import dev.drover.setup.pacemaker.MigratingCluster;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,13 +1,13 @@
 package dev.drover.cli.migration;
 
-import dev.drover.cli.common.LocalAgents;
-import dev.drover.cli.common.LocalObservations;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.configuration.ClusterVerifyCommand;
 import dev.drover.executor.PacemakerToolCheck;
 import dev.drover.format.InputException;
 import dev.drover.format.Prose;
 import dev.drover.format.StatePositionFinder;
+import dev.drover.loading.LocalAgents;
+import dev.drover.loading.LocalObservations;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
@@ -21,6 +21,8 @@ import dev.drover.model.fact.Voters;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.source.Policy;
 import dev.drover.scheduler.Scheduler;
+import dev.drover.setup.pacemaker.MigratingCluster;
+import dev.drover.setup.pacemaker.PacemakerExport;
 import dev.drover.verification.Observations;
 import dev.drover.verification.Verification;
 import dev.drover.verification.VerificationReport;

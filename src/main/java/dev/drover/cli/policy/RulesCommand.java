@@ -1,10 +1,8 @@
 package dev.drover.cli.policy;
 
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.RuleWarnings;
-import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.UsageException;
 import dev.drover.cli.watch.WatchOption;
 import dev.drover.cli.watch.Watchable;
@@ -14,6 +12,8 @@ import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.Prose;
 import dev.drover.format.SpellingSuggestion;
+import dev.drover.loading.DefaultScheduler;
+import dev.drover.loading.SimulationInput;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.check.RuleCheck;
 import dev.drover.rules.source.FormerRuleNames;

@@ -15,6 +15,9 @@ import dev.drover.cli.configuration.ClusterWaitCommand;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.DurationParser;
+import dev.drover.setup.ClusterFolder;
+import dev.drover.setup.NewClusterNodes;
+import dev.drover.setup.NodeInstaller;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -57,9 +60,6 @@ import picocli.CommandLine.Spec;
       CibCommands.PushCommand.class
     })
 public final class ClusterCommand extends CommandWithSubcommands {
-  /** The directory of the site file on every node. */
-  static final String INSTALLATION_FOLDER = "/etc/drover";
-
   /** Implements {@code drover cluster init}, which creates certificates and site files. */
   @Command(
       name = "init",
@@ -249,14 +249,14 @@ public final class ClusterCommand extends CommandWithSubcommands {
           (path, purpose) -> text.append(("  %-" + width + "s  %s%n").formatted(path, purpose)));
       text.append(
           "%nNext, copy the directory of each node to that node (as root; %s must not exist there yet):%n"
-              .formatted(INSTALLATION_FOLDER));
+              .formatted(NodeInstaller.INSTALLATION_FOLDER));
       for (NewClusterNodes.NewNode node : clusterNodes.nodes()) {
         text.append(
             "  scp -rp %s root@%s:%s%n"
                 .formatted(
                     ShellCommand.quote(folder.nodeFolder(node.name()).toString()),
                     node.addresses().get(0).bracketedHost(),
-                    INSTALLATION_FOLDER));
+                    NodeInstaller.INSTALLATION_FOLDER));
       }
       text.append(
           "%nThen start the daemon on each member and witness (as root):%n  systemctl enable --now drover%n"

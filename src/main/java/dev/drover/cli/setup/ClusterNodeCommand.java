@@ -11,6 +11,8 @@ import dev.drover.client.CommandClient;
 import dev.drover.format.InputException;
 import dev.drover.protocol.OperatorRequest.CancelNodeChange;
 import dev.drover.protocol.OperatorRequest.ChangeNodes;
+import dev.drover.setup.ClusterFolder;
+import dev.drover.setup.NodeFolders;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerIdentity;
 import java.io.IOException;

@@ -9,6 +9,8 @@ import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.setup.ClusterFolder;
+import dev.drover.setup.NewClusterNodes;
 import dev.drover.state.OperatorRevocation;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;

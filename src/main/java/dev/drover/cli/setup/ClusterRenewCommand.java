@@ -2,9 +2,13 @@ package dev.drover.cli.setup;
 
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UsageException;
-import dev.drover.cli.setup.CertificateRenewal.RenewedFolder;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
+import dev.drover.setup.CertificateRenewal;
+import dev.drover.setup.CertificateRenewal.RenewedFolder;
+import dev.drover.setup.ClusterFolder;
+import dev.drover.setup.NewClusterNodes;
+import dev.drover.setup.NodeInstaller;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -161,7 +165,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
             .formatted(
                 ShellCommand.quote(files.toString()),
                 new Address(host, SiteConfiguration.DEFAULT_PORT).bracketedHost(),
-                ClusterCommand.INSTALLATION_FOLDER,
+                NodeInstaller.INSTALLATION_FOLDER,
                 subfolder));
   }
 

@@ -6,6 +6,10 @@ import dev.drover.client.CommandClient;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
 import dev.drover.protocol.OperatorRequest.ChangeNodes;
+import dev.drover.setup.ClusterFolder;
+import dev.drover.setup.NewClusterNodes;
+import dev.drover.setup.NodeFolders;
+import dev.drover.setup.NodeInstaller;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -20,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options and the steps of the commands that add a node, alone or in place of another one. */
-final class NodeArrivalOptions {
+public final class NodeArrivalOptions {
   @Option(
       names = "--member",
       description = "The node votes and runs resources (default for `add`).")
@@ -125,7 +129,7 @@ final class NodeArrivalOptions {
   }
 
   /** Returns the nodes whose machine a new node may take over. */
-  static List<String> formerNames(String name, @Nullable String replaced, NodeList nodes) {
+  public static List<String> formerNames(String name, @Nullable String replaced, NodeList nodes) {
     return Stream.concat(
             Stream.of(name, replaced).filter(Objects::nonNull),
             nodes.certifiedSince().keySet().stream().filter(nodes::wasRemoved))
@@ -180,11 +184,11 @@ final class NodeArrivalOptions {
     return "The cluster waits for `%s`. Next, copy its directory to its machine (%s must not exist there), and start Drover%s:%n  scp -rp %s root@%s:%s%n  ssh root@%s systemctl enable --now drover"
         .formatted(
             node.name(),
-            ClusterCommand.INSTALLATION_FOLDER,
+            NodeInstaller.INSTALLATION_FOLDER,
             node.role() == PeerRole.WORKER ? " as docs/worker-nodes.md describes" : "",
             ShellCommand.quote(source),
             node.addresses().get(0).bracketedHost(),
-            ClusterCommand.INSTALLATION_FOLDER,
+            NodeInstaller.INSTALLATION_FOLDER,
             node.addresses().get(0).host());
   }
 }

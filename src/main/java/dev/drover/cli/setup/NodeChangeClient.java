@@ -9,6 +9,7 @@ import dev.drover.client.CommandClient;
 import dev.drover.client.CommandClient.CommandSession;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest;
+import dev.drover.setup.NodeFolders;
 import dev.drover.transport.peer.NodeList;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

@@ -2,11 +2,11 @@ package dev.drover.cli.simulation;
 
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.SimulationInput;
 import dev.drover.format.InputException;
 import dev.drover.format.UniqueName;
 import dev.drover.format.report.transition.GraphvizReport;
 import dev.drover.format.report.transition.ScoreReport;
+import dev.drover.loading.SimulationInput;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

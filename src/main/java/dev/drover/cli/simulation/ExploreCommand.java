@@ -2,13 +2,13 @@ package dev.drover.cli.simulation;
 
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Highlighter;
-import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.cli.watch.WatchOption;
 import dev.drover.cli.watch.Watchable;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
+import dev.drover.loading.LocalAgents;
 import dev.drover.model.DurationParser;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.simulator.exploration.Exploration;

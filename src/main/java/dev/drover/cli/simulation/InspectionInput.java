@@ -1,23 +1,25 @@
 package dev.drover.cli.simulation;
 
 import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
+import dev.drover.loading.ScenarioDecisions;
+import dev.drover.loading.SimulationInput;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.recording.RecordingFolder;
 import dev.drover.recording.RecordingSummary;
+import dev.drover.replay.LoadedRecording;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.preview.DecisionFunction;
-import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.simulator.preview.TransitionPreview;
 import dev.drover.simulator.scenario.Scenario;
+import dev.drover.simulator.signer.chain.HandoverPreview;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -87,7 +89,7 @@ final class InspectionInput {
       throw stepWithoutScenario();
     }
     if (RecordingFolder.isRecording(input)) {
-      return ofRecording(LoadedRecording.read(input, rulesFolder, spec.commandLine().getErr()));
+      return ofRecording(RecordingLoader.read(input, rulesFolder, spec.commandLine().getErr()));
     }
     SimulationInput content = selection.readOne(selection.takeLines(List.of(input)).get(0));
     Scheduler scheduler =

@@ -2,7 +2,6 @@ package dev.drover.cli.simulation;
 
 import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.Diagnostics;
-import dev.drover.cli.common.RecordingReplay;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.TypedTime;
 import dev.drover.cli.common.UsageException;
@@ -15,6 +14,9 @@ import dev.drover.recording.RecordingList;
 import dev.drover.recording.RecordingList.Gap;
 import dev.drover.recording.RecordingSource;
 import dev.drover.recording.RecordingSummary;
+import dev.drover.replay.LoadedRecording;
+import dev.drover.replay.RecordingReplay;
+import dev.drover.replay.UnpackedArchives;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -166,7 +168,7 @@ final class OpenHistory implements AutoCloseable {
   LoadedRecording load(RecordingSummary summary, @Nullable Path rulesFolder)
       throws IOException, InputException {
     try {
-      return LoadedRecording.of(
+      return RecordingLoader.load(
           source.read(summary),
           new RecordingReplay(source, rulesFolder),
           rulesFolder,

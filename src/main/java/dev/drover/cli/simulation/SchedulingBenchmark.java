@@ -1,8 +1,8 @@
 package dev.drover.cli.simulation;
 
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.SimulationInput;
 import dev.drover.format.InputException;
+import dev.drover.loading.SimulationInput;
 import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.Scheduler;
 import java.io.IOException;

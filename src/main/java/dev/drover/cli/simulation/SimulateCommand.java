@@ -6,7 +6,6 @@ import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.ObservedRules;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.Seconds;
-import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.TerminalWriter;
 import dev.drover.cli.common.UsageException;
@@ -17,10 +16,14 @@ import dev.drover.format.PrintableText;
 import dev.drover.format.cib.CibWriter;
 import dev.drover.format.report.transition.GraphvizReport;
 import dev.drover.format.report.transition.TransitionGraphXml;
+import dev.drover.loading.SimulationInput;
 import dev.drover.model.IsoDateParser;
 import dev.drover.model.status.ClusterState;
 import dev.drover.recording.RecordingFolder;
 import dev.drover.recording.RecordingSummary;
+import dev.drover.replay.LoadedRecording;
+import dev.drover.replay.RecordedScenario;
+import dev.drover.replay.UnpackedArchives;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.preview.SimulatedDecision;
 import java.io.IOException;
@@ -316,7 +319,7 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
     List<String> whyArguments = new ArrayList<>(paths.stream().map(Path::toString).toList());
     LoadedRecording loaded;
     if (at == null) {
-      loaded = LoadedRecording.read(paths.get(0), rulesFolder, spec.commandLine().getErr());
+      loaded = RecordingLoader.read(paths.get(0), rulesFolder, spec.commandLine().getErr());
     } else {
       try (OpenHistory history = OpenHistory.open(path, site, scenarioFile != null, spec)) {
         List<RecordingSummary> until = history.listUntil(at);
@@ -328,7 +331,8 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
       return ExitCode.ofCheck(new RecordedScenario(loaded, scenarioFile).save(rulesFolder, out));
     }
     SimulationRunner.Result result =
-        createRunner(loaded::scheduler).simulate(loaded.observedBy(observed), whyArguments);
+        createRunner(loaded::scheduler)
+            .simulate(loaded.withScheduler(observed.observe(loaded.scheduler())), whyArguments);
     print(result, UnaryOperator.identity());
     saveOptions.save(result, state -> loaded.scheduler().withDigests(state, loaded.time()));
     return ExitCode.OK.number();

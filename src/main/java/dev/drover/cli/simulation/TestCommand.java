@@ -1,6 +1,5 @@
 package dev.drover.cli.simulation;
 
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.ObservedRules;
@@ -10,6 +9,8 @@ import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.FolderWalk;
 import dev.drover.format.InputException;
+import dev.drover.loading.DefaultScheduler;
+import dev.drover.loading.ScenarioFilter;
 import dev.drover.rules.RuleCoverage;
 import dev.drover.rules.check.LikelyMistakes;
 import dev.drover.rules.source.Policy;
@@ -19,6 +20,10 @@ import dev.drover.simulator.reader.FeatureSentences;
 import dev.drover.simulator.reader.FeatureSentences.Sentence;
 import dev.drover.simulator.reader.FeatureSentences.SentenceKind;
 import dev.drover.simulator.reader.TagFilter;
+import dev.drover.testing.CoverageReport;
+import dev.drover.testing.TestFiles;
+import dev.drover.testing.TestSuite;
+import dev.drover.testing.UnusedFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -123,14 +128,13 @@ public final class TestCommand implements Callable<Integer> {
     Path shippedRules = DefaultScheduler.installationFolder().resolve("rules");
     Path rules = rulesFolder == null ? shippedRules : rulesFolder;
     PrintWriter err = spec.commandLine().getErr();
-    ScenarioSelection selection = new ScenarioSelection();
+    ScenarioFilter selection = new ScenarioFilter();
     List<Path> tests = paths.isEmpty() ? shippedTests() : selection.takeLines(paths);
     List<TagFilter> filters = tags.stream().map(this::parseTags).toList();
     TestSuite suite =
         new TestSuite(
             new TestSuite.Options(tests, selection, filters, explain, isStrict, junitFile),
-            out,
-            err);
+            new TerminalTestOutput(out, err));
     if (watch) {
       if (showCoverage) {
         throw new UsageException("`--watch` cannot be used with `--coverage`");
@@ -143,7 +147,12 @@ public final class TestCommand implements Callable<Integer> {
     RuleReview review = new RuleReview(rules);
     ObservedRules observed = new ObservedRules();
     Supplier<Scheduler> scheduler = loadScheduler(rules, coverage, review, err);
-    ExitCode exitCode = suite.run(observed.observe(scheduler), () -> false).orElseThrow();
+    ExitCode exitCode =
+        switch (suite.run(observed.observe(scheduler), () -> false).orElseThrow()) {
+          case PASSED -> ExitCode.OK;
+          case FAILED -> ExitCode.EXPECTATION_FAILED;
+          case UNREADABLE_FILES -> ExitCode.BAD_DATA;
+        };
     UnusedFiles.find(tests, rules, suite.sources())
         .forEach(unused -> Diagnostics.warning(err, unused.toString()));
     if (exitCode != ExitCode.BAD_DATA) {

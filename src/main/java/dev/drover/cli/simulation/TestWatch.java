@@ -1,7 +1,6 @@
 package dev.drover.cli.simulation;
 
 import dev.drover.cli.common.Diagnostics;
-import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.ObservedRules;
 import dev.drover.cli.common.RuleReview;
 import dev.drover.cli.common.SchedulerLoader;
@@ -9,6 +8,7 @@ import dev.drover.cli.watch.WatchLoop;
 import dev.drover.format.InputException;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.scheduler.Scheduler;
+import dev.drover.testing.TestSuite;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ final class TestWatch {
       boolean hasResult =
           suite
               .run(this::loadScheduler, loop::hasChanges)
-              .filter(code -> code != ExitCode.BAD_DATA)
+              .filter(outcome -> outcome != TestSuite.Outcome.UNREADABLE_FILES)
               .isPresent();
       if (hasResult) {
         observed.print(err);

@@ -6,9 +6,7 @@ import dev.drover.cli.common.HistoryReport;
 import dev.drover.cli.common.ObservedRules;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
-import dev.drover.cli.common.StatePositionReader;
 import dev.drover.cli.watch.WatchOption;
 import dev.drover.cli.watch.Watchable;
 import dev.drover.daemon.rules.DecisionTimeLimit;
@@ -18,22 +16,27 @@ import dev.drover.format.StatePositionFinder;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.format.report.SubjectExplanationReport;
 import dev.drover.format.report.SubjectExplanationReport.ReportForm;
+import dev.drover.loading.ScenarioDecisions;
+import dev.drover.loading.SimulationInput;
+import dev.drover.loading.StatePositionReader;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.recording.RecordingFolder;
 import dev.drover.recording.RecordingSummary;
+import dev.drover.replay.LoadedRecording;
+import dev.drover.replay.UnpackedArchives;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.PairObstacle;
 import dev.drover.simulator.page.ScenarioNarrator;
-import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.simulator.preview.TransitionPreview;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.Scenario.Step;
+import dev.drover.simulator.signer.chain.HandoverPreview;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -146,7 +149,7 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
     }
     stepNumber = at == null ? null : Integer.valueOf(at);
     if (input != null && RecordingFolder.isRecording(input) && stepNumber == null) {
-      explain(LoadedRecording.read(input, rulesFolder, spec.commandLine().getErr()), "");
+      explain(RecordingLoader.read(input, rulesFolder, spec.commandLine().getErr()), "");
       return ExitCode.OK.number();
     }
     if (input != null) {

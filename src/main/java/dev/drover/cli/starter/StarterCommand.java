@@ -1,10 +1,10 @@
 package dev.drover.cli.starter;
 
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.ShellCommand;
+import dev.drover.loading.DefaultScheduler;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package dev.drover.cli.starter;
 
 import dev.drover.cli.common.Diagnostics;
-import dev.drover.cli.common.LocalAgents;
-import dev.drover.cli.common.LocalObservations;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.loading.LocalAgents;
+import dev.drover.loading.LocalObservations;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.Scheduler;

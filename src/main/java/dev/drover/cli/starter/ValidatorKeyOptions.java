@@ -1,7 +1,7 @@
 package dev.drover.cli.starter;
 
 import dev.drover.cli.common.UsageException;
-import dev.drover.model.config.KeyFormat;
+import dev.drover.model.signer.KeyFormat;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -1,6 +1,6 @@
 package dev.drover.cli.starter;
 
-import dev.drover.model.config.KeyFormat;
+import dev.drover.model.signer.KeyFormat;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

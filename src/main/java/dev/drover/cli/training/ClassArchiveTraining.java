@@ -1,9 +1,9 @@
 package dev.drover.cli.training;
 
 import dev.drover.cli.Drover;
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.DurableFiles;
+import dev.drover.loading.DefaultScheduler;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.protocol.ResponseData.ChangePreview;
 import java.io.IOException;

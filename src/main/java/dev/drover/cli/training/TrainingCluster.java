@@ -2,8 +2,6 @@ package dev.drover.cli.training;
 
 import dev.drover.cli.common.SchedulerLoader.TransitionPlannerLoader;
 import dev.drover.cli.demo.FreePorts;
-import dev.drover.cli.setup.ClusterFolder;
-import dev.drover.cli.setup.NewClusterNodes;
 import dev.drover.client.CommandClient;
 import dev.drover.daemon.MemberDaemon;
 import dev.drover.daemon.core.DaemonLogger;
@@ -12,6 +10,8 @@ import dev.drover.format.InputException;
 import dev.drover.format.PackagedText;
 import dev.drover.protocol.socket.CommandSocket;
 import dev.drover.rules.source.BuiltInRules;
+import dev.drover.setup.ClusterFolder;
+import dev.drover.setup.NewClusterNodes;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;

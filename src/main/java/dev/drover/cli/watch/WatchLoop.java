@@ -1,6 +1,7 @@
 package dev.drover.cli.watch;
 
 import dev.drover.format.PrintableText;
+import dev.drover.loading.FileWatcher;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException;

@@ -1,8 +1,8 @@
 package dev.drover.daemon.command;
 
+import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
-import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.examination.ExaminationCoordinator;
 import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.daemon.execution.FencingService;

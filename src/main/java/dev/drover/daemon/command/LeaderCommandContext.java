@@ -1,6 +1,6 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.EventLine;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;

@@ -1,6 +1,6 @@
 package dev.drover.daemon.core;
 
-import dev.drover.controller.EventLine;
+import dev.drover.controller.dispatch.EventLine;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package dev.drover.daemon.examination;
 
 import dev.drover.controller.ClusterController;
-import dev.drover.controller.EventLine;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.examination.NodeExaminations.Basis;
 import dev.drover.daemon.leader.ActiveLeader;

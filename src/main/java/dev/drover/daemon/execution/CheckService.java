@@ -17,7 +17,7 @@ import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
 import dev.drover.model.RoleCommand;
 import dev.drover.model.config.CheckConfig;
-import dev.drover.model.config.ValidatorKey;
+import dev.drover.model.signer.ValidatorKey;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.task.Task;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.controller.EventLine;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.executor.AgentResult;
 import dev.drover.model.status.OperationResult;
 import dev.drover.protocol.OperationAssignment;

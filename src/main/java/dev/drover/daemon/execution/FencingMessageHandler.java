@@ -1,7 +1,7 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.controller.EventLine;
 import dev.drover.controller.PreviousLeaderFencing;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.MessageHandlers;

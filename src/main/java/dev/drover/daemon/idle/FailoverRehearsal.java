@@ -1,10 +1,10 @@
 package dev.drover.daemon.idle;
 
-import dev.drover.controller.ActionDispatcher;
 import dev.drover.controller.ClusterController;
-import dev.drover.controller.EventLine;
 import dev.drover.controller.TransitionListener;
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.controller.dispatch.ActionDispatcher;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.leader.StateReplicator;
 import dev.drover.model.status.ClusterState;

@@ -2,12 +2,12 @@ package dev.drover.daemon.leader;
 
 import static java.util.function.Predicate.not;
 
-import dev.drover.controller.ActionDispatcher;
 import dev.drover.controller.ClusterController;
-import dev.drover.controller.EventLine;
 import dev.drover.controller.PreviousLeaderFencing;
 import dev.drover.controller.TransitionListener;
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.controller.dispatch.ActionDispatcher;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.LostNodeMarker;
@@ -22,7 +22,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.FencingDeviceAccess;
-import dev.drover.model.plan.HandoverWait;
+import dev.drover.model.signer.HandoverWait;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;

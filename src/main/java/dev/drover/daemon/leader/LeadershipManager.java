@@ -3,7 +3,7 @@ package dev.drover.daemon.leader;
 import static dev.drover.raft.log.LogIdentity.followsTakeoverWithoutFencing;
 import static dev.drover.raft.log.LogIdentity.latestLoss;
 
-import dev.drover.controller.EventLine;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.RequestedFencing;

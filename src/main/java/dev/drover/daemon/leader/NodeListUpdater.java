@@ -1,6 +1,6 @@
 package dev.drover.daemon.leader;
 
-import dev.drover.controller.gate.SignerRecords;
+import dev.drover.controller.signer.SignerRecords;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.membership.OpenLog;

@@ -1,6 +1,6 @@
 package dev.drover.daemon.leader;
 
-import dev.drover.controller.EventLine;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.protocol.MessageCodec;

@@ -1,5 +1,6 @@
 package dev.drover.daemon.membership;
 
+import dev.drover.analysis.observation.HealthReports;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.NodeEventLoop.HealthCheck;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * theirs. A leader whose disk has failed transfers its leadership. Both happen on a thread of their
  * own, because a disk that hangs may block the event loop.
  */
-public final class HealthExchange implements AutoCloseable {
+public final class HealthExchange implements HealthReports, AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration REPORT_LIFETIME = Duration.ofSeconds(3);
 
@@ -295,6 +296,7 @@ public final class HealthExchange implements AutoCloseable {
   }
 
   /** Returns the times of a member's syncs. Other members keep reporting only slow ones. */
+  @Override
   public Optional<SyncTimes> syncTimesOf(String member) {
     return member.equals(context.node())
         ? Optional.of(disk.syncTimes())
@@ -309,12 +311,13 @@ public final class HealthExchange implements AutoCloseable {
         .orElse(Duration.ZERO);
   }
 
-  /** Returns how much slow disks delay an election and its first commit; zero if all are fast. */
+  @Override
   public Duration electionDelay() {
     return slowestSync().multipliedBy(SYNCS_PER_ELECTION);
   }
 
   /** Returns the problem of a member's disk; null if none is known. */
+  @Override
   public @Nullable DiskProblem problemOf(String member) {
     if (member.equals(context.node())) {
       return disk.problem();
@@ -326,17 +329,19 @@ public final class HealthExchange implements AutoCloseable {
   /**
    * Returns for how many seconds entries of this member's log have waited, and none was committed.
    */
+  @Override
   public int secondsWithoutCommit() {
     return secondsWithoutCommit;
   }
 
   /** Returns whether a member counts as lost, even while its daemon sends heartbeats. */
+  @Override
   public boolean isFaulty(String member) {
     return context.site().member(member).map(context.site()::identityOf).stream()
         .anyMatch(faultyNodes::isFaulty);
   }
 
-  /** Returns the nodes whose daemons have restarted several times in the last five minutes. */
+  @Override
   public List<String> restartingNodes() {
     return faultyNodes.restartingNodes();
   }

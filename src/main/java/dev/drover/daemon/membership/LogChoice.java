@@ -1,5 +1,6 @@
 package dev.drover.daemon.membership;
 
+import dev.drover.analysis.observation.UnopenedLog;
 import dev.drover.protocol.ClusterMessage;
 import java.util.Set;
 

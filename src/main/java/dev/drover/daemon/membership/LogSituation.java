@@ -1,5 +1,6 @@
 package dev.drover.daemon.membership;
 
+import dev.drover.analysis.observation.UnopenedLog;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.raft.log.LogFolder.PeerContactSinceBoot;
 import dev.drover.raft.log.LogIdentity;
@@ -57,7 +58,7 @@ record LogSituation(
     if (highest != null
         && highest.epoch() == own.identity().epoch()
         && !highest.groupId().equals(own.identity().id().toString())) {
-      return new LogChoice.Wait(UnopenedLog.differingFrom(highest.node(), folder));
+      return new LogChoice.Wait(UnopenedLog.differingFrom(highest.node(), folder.toString()));
     }
     if (own.contact() != PeerContactSinceBoot.NONE) {
       return new LogChoice.Open(own.contact() == PeerContactSinceBoot.ESTABLISHED, Set.of());

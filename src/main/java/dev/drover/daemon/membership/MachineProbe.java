@@ -1,5 +1,6 @@
 package dev.drover.daemon.membership;
 
+import dev.drover.analysis.observation.MachineAnswer;
 import dev.drover.daemon.membership.HostProbe.Result;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.Address;
@@ -24,13 +25,6 @@ public final class MachineProbe {
     this.log = log;
   }
 
-  /**
-   * The proof that a machine is on.
-   *
-   * @param isPortOpen whether a program accepts connections at the address
-   */
-  public record Answer(Address address, boolean isPortOpen) {}
-
   private record Attempt(String node, Address address, CompletableFuture<Result> result) {}
 
   /**
@@ -38,7 +32,8 @@ public final class MachineProbe {
    *
    * @return completes on any thread with the first address of each node that has answered
    */
-  public CompletableFuture<Map<String, Answer>> probe(Collection<String> nodes, Duration timeout) {
+  public CompletableFuture<Map<String, MachineAnswer>> probe(
+      Collection<String> nodes, Duration timeout) {
     List<Attempt> attempts = new ArrayList<>();
     for (String node : nodes) {
       for (Address address : addressesOf(node)) {
@@ -50,13 +45,13 @@ public final class MachineProbe {
         .thenApply(ended -> answersOf(attempts));
   }
 
-  private static Map<String, Answer> answersOf(List<Attempt> attempts) {
-    Map<String, Answer> answers = new TreeMap<>();
+  private static Map<String, MachineAnswer> answersOf(List<Attempt> attempts) {
+    Map<String, MachineAnswer> answers = new TreeMap<>();
     for (Attempt attempt : attempts) {
       Result result = attempt.result().join();
       if (result != Result.NO_ANSWER) {
         answers.putIfAbsent(
-            attempt.node(), new Answer(attempt.address(), result == Result.ACCEPTED));
+            attempt.node(), new MachineAnswer(attempt.address(), result == Result.ACCEPTED));
       }
     }
     return answers;

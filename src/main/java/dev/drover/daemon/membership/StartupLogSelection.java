@@ -1,5 +1,6 @@
 package dev.drover.daemon.membership;
 
+import dev.drover.analysis.observation.UnopenedLog;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.LeaderToken;
@@ -91,7 +92,7 @@ public final class StartupLogSelection implements OpenLog {
    */
   public @Nullable UnopenedLog unopenedLog() {
     if (needsSalvage()) {
-      return UnopenedLog.damaged(store.folder().folder());
+      return UnopenedLog.damaged(store.folder().folder().toString());
     }
     List<String> others = otherNames();
     if (others.size() == 1

@@ -1,11 +1,11 @@
 package dev.drover.daemon.metrics;
 
+import dev.drover.analysis.diagnosis.ClusterProblemFinder;
+import dev.drover.analysis.diagnosis.EligibilityProblems;
+import dev.drover.analysis.diagnosis.ServiceHealth;
+import dev.drover.analysis.observation.ClusterObservation;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.surveys.ClusterObserver.UndecidedObservation;
-import dev.drover.daemon.diagnosis.ClusterObservation;
-import dev.drover.daemon.diagnosis.ClusterProblemFinder;
-import dev.drover.daemon.diagnosis.EligibilityProblems;
-import dev.drover.daemon.diagnosis.ServiceHealth;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.model.NodeKind;
 import dev.drover.model.ResourceKind;

@@ -1,8 +1,8 @@
 package dev.drover.daemon.metrics;
 
+import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.daemon.command.surveys.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.model.Role;
 import dev.drover.transport.http.HttpServer;

@@ -1,9 +1,9 @@
 package dev.drover.daemon.metrics;
 
+import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.daemon.command.surveys.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.core.DaemonStatistics;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.transport.peer.SiteConfiguration;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;

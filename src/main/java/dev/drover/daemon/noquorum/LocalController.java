@@ -1,10 +1,10 @@
 package dev.drover.daemon.noquorum;
 
-import dev.drover.controller.ActionDispatcher;
 import dev.drover.controller.ClusterController;
-import dev.drover.controller.EventLine;
 import dev.drover.controller.TransitionListener;
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.controller.dispatch.ActionDispatcher;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.NodeWorker;

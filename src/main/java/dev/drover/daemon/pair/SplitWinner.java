@@ -1,6 +1,6 @@
 package dev.drover.daemon.pair;
 
-import dev.drover.controller.EventLine;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;

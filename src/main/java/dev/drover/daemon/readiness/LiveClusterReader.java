@@ -1,5 +1,7 @@
 package dev.drover.daemon.readiness;
 
+import dev.drover.analysis.readiness.LiveCluster;
+import dev.drover.analysis.readiness.MemberVotes;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.leader.ActiveLeader;

@@ -1,5 +1,11 @@
 package dev.drover.daemon.readiness;
 
+import dev.drover.analysis.readiness.ClusterChanges;
+import dev.drover.analysis.readiness.LiveCluster;
+import dev.drover.analysis.readiness.ReadinessEvents;
+import dev.drover.analysis.readiness.ReadinessPredictor;
+import dev.drover.analysis.readiness.TakeoverPlans;
+import dev.drover.analysis.signer.ChainWatcher;
 import dev.drover.controller.ClusterController;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;

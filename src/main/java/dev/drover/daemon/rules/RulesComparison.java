@@ -14,7 +14,7 @@ import dev.drover.model.task.Task;
 import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import dev.drover.simulator.forecast.Forecast;
 import dev.drover.simulator.forecast.Forecaster;
-import dev.drover.simulator.preview.HandoverPreview;
+import dev.drover.simulator.signer.chain.HandoverPreview;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,7 +2,7 @@ package dev.drover.executor.check;
 
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
-import dev.drover.model.config.ValidatorKey;
+import dev.drover.model.signer.ValidatorKey;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import java.util.Map;

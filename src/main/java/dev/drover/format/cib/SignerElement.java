@@ -2,8 +2,8 @@ package dev.drover.format.cib;
 
 import dev.drover.format.InputException;
 import dev.drover.format.xml.XmlElement;
-import dev.drover.model.status.SignerRecord;
-import dev.drover.model.status.SignerRecord.Presence;
+import dev.drover.model.signer.SignerRecord;
+import dev.drover.model.signer.SignerRecord.Presence;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;

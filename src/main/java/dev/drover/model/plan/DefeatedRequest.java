@@ -1,5 +1,6 @@
 package dev.drover.model.plan;
 
+import dev.drover.model.signer.HandoverWait;
 import dev.drover.model.status.InstanceName;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,7 @@
 package dev.drover.model.plan;
 
 import dev.drover.model.fact.ConditionHolds;
+import dev.drover.model.signer.HandoverWait;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

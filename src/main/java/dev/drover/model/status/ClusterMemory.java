@@ -2,6 +2,7 @@ package dev.drover.model.status;
 
 import dev.drover.model.Role;
 import dev.drover.model.fact.MoveCause;
+import dev.drover.model.signer.SignerRecord;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.controller.gate.SignerRecords;
-import dev.drover.model.plan.HandoverWait;
-import dev.drover.simulator.chain.HandoverForecast;
+import dev.drover.controller.signer.SignerRecords;
+import dev.drover.model.signer.HandoverWait;
+import dev.drover.simulator.signer.chain.HandoverForecast;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.controller.ActionDispatcher;
 import dev.drover.controller.ClusterController;
-import dev.drover.controller.EventLine;
 import dev.drover.controller.TransitionListener;
+import dev.drover.controller.dispatch.ActionDispatcher;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.controller.transition.RecordedResourceNames;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutedAction;

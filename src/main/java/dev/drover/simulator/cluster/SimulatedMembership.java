@@ -1,7 +1,7 @@
 package dev.drover.simulator.cluster;
 
 import dev.drover.controller.PreviousLeaderFencing;
-import dev.drover.controller.gate.SignerRecords;
+import dev.drover.controller.signer.SignerRecords;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;

@@ -1,11 +1,11 @@
 package dev.drover.simulator.exploration;
 
 import dev.drover.model.config.Configuration;
-import dev.drover.model.config.SignerConfig;
-import dev.drover.simulator.chain.Chain;
+import dev.drover.model.signer.SignerConfig;
 import dev.drover.simulator.cluster.SimulatedCheckRunner.ActiveCheck;
 import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.ScenarioEvent;
+import dev.drover.simulator.signer.chain.Chain;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;

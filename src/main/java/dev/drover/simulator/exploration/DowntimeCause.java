@@ -1,7 +1,7 @@
 package dev.drover.simulator.exploration;
 
 import dev.drover.model.plan.Action.ExecutorKind;
-import dev.drover.model.plan.HandoverWait;
+import dev.drover.model.signer.HandoverWait;
 import dev.drover.simulator.OutagePeriod;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.DecisionRound;

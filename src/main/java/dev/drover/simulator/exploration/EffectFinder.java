@@ -22,6 +22,7 @@ import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.exploration.Effect.Kind;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
+import dev.drover.simulator.signer.StalledHandover;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

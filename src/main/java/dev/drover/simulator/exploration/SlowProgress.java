@@ -1,12 +1,12 @@
 package dev.drover.simulator.exploration;
 
 import dev.drover.model.Role;
-import dev.drover.simulator.chain.Chain;
 import dev.drover.simulator.cluster.MachineSnapshot;
 import dev.drover.simulator.cluster.SimulatedCheckRunner.ActiveCheck;
 import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.ScenarioEvent;
+import dev.drover.simulator.signer.chain.Chain;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,6 +7,7 @@ import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.plan.PlannedChange;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.SubjectExplanation;
+import dev.drover.simulator.signer.HandoverRival;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;

@@ -26,7 +26,7 @@ import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.exploration.Effect;
 import dev.drover.simulator.exploration.EffectFinder;
 import dev.drover.simulator.exploration.FaultTable;
-import dev.drover.simulator.exploration.StalledHandover;
+import dev.drover.simulator.signer.StalledHandover;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

@@ -17,13 +17,15 @@ import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.exploration.DecisionCache;
 import dev.drover.simulator.exploration.FaultCatalogue;
 import dev.drover.simulator.exploration.FaultTable;
-import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
 import dev.drover.simulator.scenario.Scenario.Step;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
+import dev.drover.simulator.signer.HandoverRival;
+import dev.drover.simulator.signer.HandoverRivals;
+import dev.drover.simulator.signer.chain.HandoverPreview;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -142,7 +144,7 @@ public final class Forecaster {
 
   /** Returns the other nodes to which the signers of one of this object's forecasts may go. */
   public List<HandoverRival> findRivals(Forecast forecast) {
-    return rivals.findIn(forecast);
+    return rivals.findIn(forecast.decisions());
   }
 
   private List<PlannedChange> continueWithScores(ScenarioSimulator simulator, Forecast forecast) {

@@ -2,9 +2,9 @@ package dev.drover.simulator.page;
 
 import dev.drover.format.DurationFormat;
 import dev.drover.model.ElapsedTime;
-import dev.drover.model.plan.HandoverWait;
+import dev.drover.model.signer.HandoverWait;
 import dev.drover.simulator.StepReport;
-import dev.drover.simulator.preview.HandoverPreview;
+import dev.drover.simulator.signer.chain.HandoverPreview;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.change.ClusterBackup;
 import dev.drover.change.RestorePlan;
 import dev.drover.format.InputException;
+import dev.drover.format.TextArchive;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.drover.cli.common.TerminalWriter;
 import dev.drover.daemon.TestScripts;
 import dev.drover.daemon.simulation.CommandCluster;
+import dev.drover.format.TextArchive;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.SiteFileReader;

@@ -6,6 +6,7 @@ import dev.drover.cli.Drover;
 import dev.drover.daemon.TestCluster;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.config.SafeToRunTwice;
+import dev.drover.setup.pacemaker.PacemakerVariables;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteFileReader;

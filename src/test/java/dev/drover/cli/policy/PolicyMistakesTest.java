@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.cli.common.SimulationInput;
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.loading.SimulationInput;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.simulator.exploration.Exploration;
 import dev.drover.simulator.exploration.Explorer;

@@ -2,9 +2,9 @@ package dev.drover.cli.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.cli.common.DefaultScheduler;
-import dev.drover.cli.common.SimulationInput;
 import dev.drover.format.report.transition.ChangeReport;
+import dev.drover.loading.DefaultScheduler;
+import dev.drover.loading.SimulationInput;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import java.nio.file.Files;

@@ -2,9 +2,10 @@ package dev.drover.cli.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.cli.common.SimulationInput;
 import dev.drover.format.InputException;
 import dev.drover.levels.TestLevel;
+import dev.drover.loading.SimulationInput;
+import dev.drover.testing.TestFiles;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

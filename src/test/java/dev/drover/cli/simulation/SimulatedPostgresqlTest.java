@@ -2,11 +2,11 @@ package dev.drover.cli.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.starter.CommandResult;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.loading.DefaultScheduler;
 import dev.drover.model.Role;
 import dev.drover.model.status.ClusterState;
 import dev.drover.simulator.ScenarioSimulator;

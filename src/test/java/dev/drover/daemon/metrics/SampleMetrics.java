@@ -1,5 +1,10 @@
 package dev.drover.daemon.metrics;
 
+import dev.drover.analysis.observation.ClusterObservation;
+import dev.drover.analysis.observation.ClusterObservation.OtherNode;
+import dev.drover.analysis.observation.NodeCondition;
+import dev.drover.analysis.observation.NodeHosts;
+import dev.drover.analysis.observation.ReplicationState;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.daemon.command.surveys.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.core.DaemonLogger;
@@ -7,11 +12,6 @@ import dev.drover.daemon.core.FixedClockMachine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.TestContexts;
-import dev.drover.daemon.diagnosis.ClusterObservation;
-import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
-import dev.drover.daemon.diagnosis.NodeCondition;
-import dev.drover.daemon.diagnosis.NodeHosts;
-import dev.drover.daemon.diagnosis.ReplicationState;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.check.CheckHost;
 import dev.drover.executor.check.CheckReading;

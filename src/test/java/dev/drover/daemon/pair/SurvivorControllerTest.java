@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.controller.ActionDispatcher;
 import dev.drover.controller.ClusterController;
-import dev.drover.controller.EventLine;
 import dev.drover.controller.TransitionListener;
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.controller.dispatch.ActionDispatcher;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.FixedClockMachine;

@@ -1,10 +1,10 @@
 package dev.drover.daemon.simulation;
 
+import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.daemon.Daemon;
 import dev.drover.daemon.DaemonEnvironment;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeDirectory;
-import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.idle.Heap;
 import dev.drover.daemon.membership.HostProbe;
 import dev.drover.executor.Examiner;

@@ -4,7 +4,7 @@ import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.tools.ToolRequestFolder;
-import dev.drover.model.config.OtherSignerCodes;
+import dev.drover.model.signer.OtherSignerCodes;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.SignerConflict;

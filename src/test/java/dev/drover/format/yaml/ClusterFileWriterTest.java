@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.cli.common.SimulationInput;
 import dev.drover.format.cib.CibReader;
 import dev.drover.format.cib.CibWriter;
 import dev.drover.format.cib.TestCibFiles;
 import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.format.report.transition.GraphvizReport;
+import dev.drover.loading.SimulationInput;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.plan.Decision;

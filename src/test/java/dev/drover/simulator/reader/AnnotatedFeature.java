@@ -1,8 +1,8 @@
 package dev.drover.simulator.reader;
 
 import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.cli.simulation.ScenarioDecisions;
 import dev.drover.format.InputException;
+import dev.drover.loading.ScenarioDecisions;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;

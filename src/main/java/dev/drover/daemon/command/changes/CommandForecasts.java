@@ -1,12 +1,12 @@
 package dev.drover.daemon.command.changes;
 
+import dev.drover.analysis.readiness.LiveCluster;
 import dev.drover.change.ChangeEffect;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.readiness.LiveCluster;
 import dev.drover.daemon.readiness.LiveClusterReader;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Decision;

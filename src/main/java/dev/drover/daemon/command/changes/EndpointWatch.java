@@ -1,9 +1,9 @@
 package dev.drover.daemon.command.changes;
 
+import dev.drover.analysis.switchover.AskedEndpoints;
+import dev.drover.analysis.switchover.EndpointAnswer;
+import dev.drover.analysis.switchover.EndpointAnswer.Result;
 import dev.drover.daemon.command.surveys.EndpointSurvey;
-import dev.drover.daemon.switchover.AskedEndpoints;
-import dev.drover.daemon.switchover.EndpointAnswer;
-import dev.drover.daemon.switchover.EndpointAnswer.Result;
 import dev.drover.model.config.ClientEndpoint;
 import dev.drover.model.config.Configuration;
 import dev.drover.state.SwitchoverRecord;

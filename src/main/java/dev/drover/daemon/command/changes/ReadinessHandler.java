@@ -1,11 +1,11 @@
 package dev.drover.daemon.command.changes;
 
+import dev.drover.analysis.readiness.LiveCluster;
+import dev.drover.analysis.readiness.OutagePredictor;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.readiness.LiveCluster;
-import dev.drover.daemon.readiness.OutagePredictor;
 import dev.drover.daemon.readiness.ReadinessMonitor;
 import dev.drover.format.report.ProblemReport;
 import dev.drover.format.report.ReadinessReport;

@@ -1,15 +1,15 @@
 package dev.drover.daemon.command.changes;
 
-import dev.drover.controller.EventLine;
+import dev.drover.analysis.switchover.RestartStep;
+import dev.drover.analysis.switchover.RestartStep.Awaited;
+import dev.drover.analysis.switchover.RestartSupervisor;
+import dev.drover.analysis.switchover.SwitchoverJudge;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeadershipManager;
-import dev.drover.daemon.switchover.RestartStep;
-import dev.drover.daemon.switchover.RestartStep.Awaited;
-import dev.drover.daemon.switchover.RestartSupervisor;
-import dev.drover.daemon.switchover.SwitchoverJudge;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.protocol.RestartProgress;
 import dev.drover.protocol.RestartProgress.Stage;

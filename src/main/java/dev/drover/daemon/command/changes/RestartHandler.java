@@ -1,15 +1,15 @@
 package dev.drover.daemon.command.changes;
 
+import dev.drover.analysis.readiness.LiveCluster;
+import dev.drover.analysis.switchover.RestartPlanner;
+import dev.drover.analysis.switchover.RestartPlanner.Accepted;
+import dev.drover.analysis.switchover.RestartPlanner.Rejected;
+import dev.drover.analysis.switchover.RestartPlanner.Verdict;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.readiness.LiveCluster;
 import dev.drover.daemon.readiness.LiveClusterReader;
-import dev.drover.daemon.switchover.RestartPlanner;
-import dev.drover.daemon.switchover.RestartPlanner.Accepted;
-import dev.drover.daemon.switchover.RestartPlanner.Rejected;
-import dev.drover.daemon.switchover.RestartPlanner.Verdict;
 import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.JsonResponse;

@@ -1,7 +1,12 @@
 package dev.drover.daemon.command.changes;
 
+import dev.drover.analysis.switchover.EndpointAnswer;
+import dev.drover.analysis.switchover.SwitchoverJudge;
+import dev.drover.analysis.switchover.SwitchoverPolicy;
+import dev.drover.analysis.switchover.SwitchoverStep;
+import dev.drover.analysis.switchover.SwitchoverSupervisor;
 import dev.drover.controller.ClusterController;
-import dev.drover.controller.EventLine;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.StoredConfiguration;
@@ -12,11 +17,6 @@ import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.rules.DiagnosisWithFallback;
-import dev.drover.daemon.switchover.EndpointAnswer;
-import dev.drover.daemon.switchover.SwitchoverJudge;
-import dev.drover.daemon.switchover.SwitchoverPolicy;
-import dev.drover.daemon.switchover.SwitchoverStep;
-import dev.drover.daemon.switchover.SwitchoverSupervisor;
 import dev.drover.model.config.Configuration;
 import dev.drover.protocol.Capability;
 import dev.drover.protocol.JsonResponse;

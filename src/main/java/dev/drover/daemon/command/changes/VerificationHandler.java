@@ -1,5 +1,7 @@
 package dev.drover.daemon.command.changes;
 
+import dev.drover.analysis.diagnosis.SingleNodeServices;
+import dev.drover.analysis.diagnosis.UnitStarters;
 import dev.drover.change.ChangeEffect;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.ObservationCollector;
@@ -11,8 +13,6 @@ import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.command.surveys.NodeSurvey;
 import dev.drover.daemon.command.surveys.ObservationSurvey;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.diagnosis.SingleNodeServices;
-import dev.drover.daemon.diagnosis.UnitStarters;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.rules.DecisionTimeLimit;
 import dev.drover.daemon.rules.IsolatedChecks;

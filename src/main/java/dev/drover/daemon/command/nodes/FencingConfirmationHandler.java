@@ -1,6 +1,6 @@
 package dev.drover.daemon.command.nodes;
 
-import dev.drover.controller.EventLine;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;

@@ -1,9 +1,9 @@
 package dev.drover.daemon.command.nodes;
 
+import dev.drover.analysis.observation.NodeHosts;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.diagnosis.NodeHosts;
 import dev.drover.daemon.leader.NodeListUpdater;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.fact.ClusterProblem;

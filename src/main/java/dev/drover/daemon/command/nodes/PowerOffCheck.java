@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.nodes;
 
+import dev.drover.analysis.observation.MachineAnswer;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.membership.MachineProbe;
 import dev.drover.daemon.membership.ReachableNodes;
@@ -41,7 +42,7 @@ public final class PowerOffCheck {
         .whenComplete(
             probe.probe(List.of(node), PROBE_TIMEOUT),
             answers -> {
-              MachineProbe.Answer answer = answers.get(node);
+              MachineAnswer answer = answers.get(node);
               if (answer == null) {
                 proceed.run();
               } else {
@@ -50,7 +51,7 @@ public final class PowerOffCheck {
             });
   }
 
-  private CommandResponse rejection(String node, MachineProbe.Answer answer) {
+  private CommandResponse rejection(String node, MachineAnswer answer) {
     return CommandResponse.rejected(
         ("`%s` is not off: its machine answers `%s` at %s, so its services may still run%n"
                 + "hint: start Drover there, or power the machine off and run the command again%n"

@@ -1,12 +1,12 @@
 package dev.drover.daemon.command.reports;
 
+import dev.drover.analysis.diagnosis.InstanceProgress;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
-import dev.drover.daemon.diagnosis.InstanceProgress;
 import dev.drover.daemon.pair.TwoMemberFailover;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.format.report.SubjectExplanationReport;

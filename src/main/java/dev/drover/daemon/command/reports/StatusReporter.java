@@ -1,5 +1,9 @@
 package dev.drover.daemon.command.reports;
 
+import dev.drover.analysis.diagnosis.ClusterProblemFinder;
+import dev.drover.analysis.diagnosis.RunningMachines;
+import dev.drover.analysis.observation.ClusterObservation;
+import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.controller.DecisionFailedException;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
@@ -11,10 +15,6 @@ import dev.drover.daemon.command.surveys.ClusterObserver;
 import dev.drover.daemon.command.surveys.OwnStateSurvey;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
-import dev.drover.daemon.diagnosis.ClusterObservation;
-import dev.drover.daemon.diagnosis.ClusterProblemFinder;
-import dev.drover.daemon.diagnosis.NodeCondition;
-import dev.drover.daemon.diagnosis.RunningMachines;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.NodeListUpdater;
 import dev.drover.daemon.membership.ReachableNodes;

@@ -1,10 +1,10 @@
 package dev.drover.daemon.command.surveys;
 
+import dev.drover.analysis.diagnosis.SingleNodeServices;
+import dev.drover.analysis.diagnosis.UnitStarters;
 import dev.drover.daemon.command.surveys.NodeSurvey.Question;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
-import dev.drover.daemon.diagnosis.SingleNodeServices;
-import dev.drover.daemon.diagnosis.UnitStarters;
 import dev.drover.executor.systemd.UnitStarter;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;

@@ -1,22 +1,22 @@
 package dev.drover.daemon.command.surveys;
 
+import dev.drover.analysis.diagnosis.HealthProblems;
+import dev.drover.analysis.observation.ClusterObservation;
+import dev.drover.analysis.observation.ClusterObservation.OtherNode;
+import dev.drover.analysis.observation.NodeCondition;
+import dev.drover.analysis.observation.NodeHosts;
+import dev.drover.analysis.observation.ReplicationState;
+import dev.drover.analysis.signer.HandoverProblems;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
-import dev.drover.daemon.diagnosis.ClusterObservation;
-import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
-import dev.drover.daemon.diagnosis.HandoverProblems;
-import dev.drover.daemon.diagnosis.HealthProblems;
-import dev.drover.daemon.diagnosis.NodeCondition;
-import dev.drover.daemon.diagnosis.NodeHosts;
-import dev.drover.daemon.diagnosis.ReplicationState;
-import dev.drover.daemon.diagnosis.StoredRulesProblems;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.membership.VoterReachability;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.daemon.rules.DiagnosisWithFallback;
+import dev.drover.daemon.rules.StoredRulesProblems;
 import dev.drover.fencing.FencingHistory.FencingHistoryEntry;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
@@ -131,7 +131,7 @@ public final class ClusterObserver {
     return HandoverProblems.findOlderMembers(
         state.configuration(),
         context.site().memberNames(),
-        dependencies.messaging().protocolVersions());
+        dependencies.messaging().protocolVersions()::hasReportedOlder);
   }
 
   /** Returns what this member knows now, whether it leads or not. */

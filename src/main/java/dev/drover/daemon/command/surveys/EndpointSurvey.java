@@ -1,7 +1,7 @@
 package dev.drover.daemon.command.surveys;
 
+import dev.drover.analysis.switchover.EndpointAnswer.Result;
 import dev.drover.daemon.command.surveys.NodeSurvey.Question;
-import dev.drover.daemon.switchover.EndpointAnswer.Result;
 import dev.drover.executor.check.CheckTrial;
 import dev.drover.model.config.ClientEndpoint;
 import dev.drover.model.config.Configuration;

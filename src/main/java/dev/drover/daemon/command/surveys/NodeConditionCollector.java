@@ -1,7 +1,7 @@
 package dev.drover.daemon.command.surveys;
 
+import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.messaging.PendingRequests;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.MemberRequest.ShowCondition;

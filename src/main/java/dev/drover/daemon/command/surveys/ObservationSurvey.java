@@ -1,9 +1,9 @@
 package dev.drover.daemon.command.surveys;
 
+import dev.drover.analysis.diagnosis.SingleNodeServices;
+import dev.drover.analysis.diagnosis.UnitStarters;
 import dev.drover.change.ObservationCollector;
 import dev.drover.daemon.command.surveys.NodeSurvey.Question;
-import dev.drover.daemon.diagnosis.SingleNodeServices;
-import dev.drover.daemon.diagnosis.UnitStarters;
 import dev.drover.daemon.execution.InstalledAgentInventory;
 import dev.drover.executor.UnitName;
 import dev.drover.executor.systemd.UnitDefinitions;

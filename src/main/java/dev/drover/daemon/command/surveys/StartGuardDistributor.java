@@ -1,6 +1,6 @@
 package dev.drover.daemon.command.surveys;
 
-import dev.drover.controller.EventLine;
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.leader.ActiveLeader;

@@ -2,8 +2,8 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.analysis.signer.HandoverProblems;
 import dev.drover.daemon.ClusterMember;
-import dev.drover.daemon.diagnosis.HandoverProblems;
 import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;

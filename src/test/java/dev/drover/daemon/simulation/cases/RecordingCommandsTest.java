@@ -3,7 +3,6 @@ package dev.drover.daemon.simulation.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.Drover;
-import dev.drover.cli.common.RecordingReplay;
 import dev.drover.daemon.simulation.RecordingCheck;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
@@ -16,6 +15,7 @@ import dev.drover.recording.RecordingFolder;
 import dev.drover.recording.RecordingFormat;
 import dev.drover.recording.RecordingMask;
 import dev.drover.recording.RecordingSummary;
+import dev.drover.replay.RecordingReplay;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.StoredRules;
 import java.io.IOException;

@@ -1,0 +1,84 @@
+package dev.drover.analysis.diagnosis;
+
+import dev.drover.analysis.observation.ClusterObservation;
+import dev.drover.analysis.observation.ClusterObservation.OtherNode;
+import dev.drover.analysis.signer.HandoverProblems;
+import dev.drover.analysis.signer.KeyProblems;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
+import dev.drover.model.status.Instability;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds what is wrong with a cluster. */
+public final class ClusterProblemFinder {
+  private ClusterProblemFinder() {}
+
+  /** Returns the problems: first what does not work now, then what may have consequences later. */
+  public static List<ClusterProblem> find(ClusterObservation observation) {
+    String node = observation.replication().node();
+    if (observation.replication().isLeaving()
+        && observation.leader() == null
+        && observation.otherNodes().stream().allMatch(OtherNode::isMissing)) {
+      // All else that this member knows may be outdated, and no other node must be confirmed off.
+      return List.of(
+          ClusterProblem.error(
+              ProblemId.NODE_CHANGING,
+              node,
+              "%s was being removed, and reaches no other node: they reject it if its removal is complete"
+                  .formatted(node),
+              RemedyKind.DISABLE_REMOVED_NODE.of(node)));
+    }
+    ConcludedProblems concluded = new ConcludedProblems(observation);
+    var eligibility = new EligibilityProblems(observation.state(), observation.decision());
+    List<InstanceProgress> progress =
+        InstanceProgress.findAll(observation.state(), observation.decision().assessment());
+    return Stream.of(
+            new LeadershipProblems(observation).find(),
+            new MembershipProblems(observation).find(),
+            concluded.ofNodes(),
+            new SafetyGateProblems(observation).find(),
+            new ForeignStartProblems(observation).find(),
+            new KeyProblems(observation).find(),
+            new HandoverProblems(observation).find(),
+            concluded.ofResources().stream().map(eligibility::explain).toList(),
+            eligibility.findSingleCopies(),
+            progress.stream().map(InstanceProgress::toProblem).toList(),
+            new HoldProblems(observation).find(),
+            new ProtectionProblems(observation).find(),
+            observation.decision().assessment().examinations().problems(),
+            Instability.findAll(observation.state().status(), observation.now()).stream()
+                .map(ClusterProblemFinder::toProblem)
+                .toList(),
+            observation.otherProblems())
+        .flatMap(List::stream)
+        .map(problem -> withoutReplacedRemedy(problem, progress))
+        .sorted(Comparator.comparing(ClusterProblem::severity))
+        .toList();
+  }
+
+  private static ClusterProblem withoutReplacedRemedy(
+      ClusterProblem problem, List<InstanceProgress> progress) {
+    boolean isReplaced =
+        progress.stream()
+            .anyMatch(
+                each ->
+                    each.primitive().equals(problem.subject()) && each.replaces(problem.remedy()));
+    return isReplaced
+        ? new ClusterProblem(
+            problem.id(), problem.severity(), problem.subject(), problem.cause(), Remedy.NONE)
+        : problem;
+  }
+
+  private static ClusterProblem toProblem(Instability found) {
+
+    return ClusterProblem.error(
+        ProblemId.RESOURCE_UNSTABLE,
+        found.resource(),
+        found.text(),
+        RemedyKind.ASK_WHY.of(found.resource()));
+  }
+}

@@ -1,5 +1,0 @@
-/** Finds out what is wrong with the cluster, and which command fixes it. */
-@NullMarked
-package dev.drover.daemon.diagnosis;
-
-import org.jspecify.annotations.NullMarked;

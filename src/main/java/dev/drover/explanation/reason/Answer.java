@@ -1,0 +1,49 @@
+package dev.drover.explanation.reason;
+
+import java.util.List;
+
+/**
+ * The first sentence about a resource, and what is behind it.
+ *
+ * @param names the lists of nodes that the state names
+ * @param needsChange whether the resource stays stopped or unpromoted until something changes
+ */
+public record Answer(
+    String subject, State state, List<List<String>> names, Reason reason, boolean needsChange) {
+  /** Lists what a resource does. */
+  public enum State {
+    RUNS,
+    RUNS_PARTLY,
+    HAS_FAILED,
+    RESTARTS,
+    MOVES,
+    CANNOT_MOVE,
+    CANNOT_RESTART,
+    AWAITS_FENCING_TO_RESTART,
+    AWAITS_FENCING_TO_MOVE,
+    STOPS,
+    STOPS_AFTER_FENCING,
+    HAS_TO_STOP,
+    STOPPED,
+    STARTING,
+    PROMOTED,
+    BEING_PROMOTED,
+    UNPROMOTED,
+    NOT_PROMOTED,
+    NOT_PROMOTED_YET,
+    BEING_DEMOTED,
+    HAS_TO_BE_DEMOTED,
+    /** The subject is a node, and the reason is the whole sentence. */
+    NODE
+  }
+
+  /** Creates an answer that names some nodes, and needs no change. */
+  public static Answer of(String subject, State state, List<String> nodes, Reason reason) {
+    return new Answer(subject, state, List.of(nodes), reason, false);
+  }
+
+  /** Returns this answer with another reason. */
+  public Answer because(Reason other) {
+    return new Answer(subject, state, names, other, needsChange);
+  }
+}

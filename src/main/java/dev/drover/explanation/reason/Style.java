@@ -1,0 +1,29 @@
+package dev.drover.explanation.reason;
+
+import dev.drover.model.ElapsedTime;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects between the words that programs know from JSON, and plain words for people.
+ *
+ * @param start the time from which a scenario counts; null to show dates
+ */
+public record Style(boolean isPlain, @Nullable Instant start) {
+  public static final Style STABLE = new Style(false, null);
+  public static final Style PLAIN = new Style(true, null);
+
+  private static final DateTimeFormatter DATE =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  /** Formats milliseconds since 1970. */
+  String time(long millis) {
+    Instant time = Instant.ofEpochMilli(millis);
+    return start == null || time.isBefore(start)
+        ? DATE.format(time)
+        : ElapsedTime.format(start, time);
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * Explains decisions in words, by the rules, scores and dependencies that led to them. A decision
- * is made again for that, and recorded. So other decisions lose no time.
- */
-@NullMarked
-package dev.drover.scheduler.explanation;
-
-import org.jspecify.annotations.NullMarked;

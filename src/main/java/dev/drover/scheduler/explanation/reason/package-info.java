@@ -1,5 +1,0 @@
-/** Holds the typed reasons that explainers find, and puts them into words. */
-@NullMarked
-package dev.drover.scheduler.explanation.reason;
-
-import org.jspecify.annotations.NullMarked;
