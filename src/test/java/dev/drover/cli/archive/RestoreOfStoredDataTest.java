@@ -14,6 +14,7 @@ import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
 import dev.drover.daemon.simulation.CommandCluster;
 import dev.drover.daemon.simulation.ReportedVersions;
 import dev.drover.daemon.simulation.SimulatedMachine;
+import dev.drover.format.TextArchive;
 import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.rules.source.RuleFolder;
