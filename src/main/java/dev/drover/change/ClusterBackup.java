@@ -11,8 +11,6 @@ import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.protocol.OperatorRequest.OverrideConfiguration;
-import dev.drover.rules.source.BuiltInRules;
-import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.state.ClusterStateSnapshot;
@@ -27,7 +25,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**

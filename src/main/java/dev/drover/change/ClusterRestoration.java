@@ -1,6 +1,5 @@
 package dev.drover.change;
 
-import org.jspecify.annotations.Nullable;
 import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationChange.Result;
 import dev.drover.change.ConfigurationChange.Target;
@@ -17,7 +16,6 @@ import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.LocationRequest;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
-import dev.drover.protocol.OperatorRequest.ApplyRules;
 import dev.drover.protocol.OperatorRequest.ChangeLocation;
 import dev.drover.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.protocol.OperatorRequest.ExportState;
@@ -35,6 +33,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the changes that a restore needs. Meanwhile the cluster is in maintenance, because a part
@@ -117,7 +116,11 @@ public final class ClusterRestoration {
    *
    * @param rulesChange null if the cluster has the rules of the backup
    */
-  private CommandResponse run(ClusterBackup present, RestorePlan plan, ConfigurationFile file, @Nullable OperatorRequest rulesChange)
+  private CommandResponse run(
+      ClusterBackup present,
+      RestorePlan plan,
+      ConfigurationFile file,
+      @Nullable OperatorRequest rulesChange)
       throws IOException {
     ConfigurationOverride formerMaintenance = maintenanceIn(present);
     InterruptionNotice.set(

@@ -28,7 +28,8 @@ final class RestoredRules {
       requireUsable(response);
       return new RestoreRules(files);
     }
-    // A leader of 0.7.0 takes only new rules. Their effect is unknown without the rest of the backup.
+    // A leader of 0.7.0 takes only new rules. Their effect is unknown without the rest of the
+    // backup.
     requireUsable(store.request(new PreviewRules(files, true)));
     return new ApplyRules(files, -1, false);
   }

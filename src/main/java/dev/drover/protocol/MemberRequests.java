@@ -1,9 +1,9 @@
 package dev.drover.protocol;
 
-import dev.drover.protocol.MemberRequest.CompileStoredRules;
 import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.MemberRequest.AnnounceExit;
 import dev.drover.protocol.MemberRequest.CompileRules;
+import dev.drover.protocol.MemberRequest.CompileStoredRules;
 import dev.drover.protocol.MemberRequest.DescribeUnits;
 import dev.drover.protocol.MemberRequest.Examine;
 import dev.drover.protocol.MemberRequest.FindAutostarted;

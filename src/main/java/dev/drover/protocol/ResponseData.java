@@ -54,7 +54,14 @@ public record ResponseData(
   /** Returns the data with a list of nodes. */
   public ResponseData withNodes(NodeList list) {
     return new ResponseData(
-        configuration, preview, change, isUnknownCommand, list, release, disabledUnit, unloadableRules);
+        configuration,
+        preview,
+        change,
+        isUnknownCommand,
+        list,
+        release,
+        disabledUnit,
+        unloadableRules);
   }
 
   /** Says only that the leader has understood all arguments of this release. */

@@ -117,8 +117,12 @@ class OperatorRequestTest {
               "ticket-set {forecast-basis=1f, state=granted, ticket=t}",
               new OperatorRequest.ConditionalChange(new SetTicket("t", "granted").encode(), "1f")),
           entry("ticket-set {state=granted, ticket=t}", new SetTicket("t", "granted")),
-          entry("policy-check-stored {a.drl=rule}", new OperatorRequest.CheckStoredRules(Map.of("a.drl", "rule"))),
-          entry("policy-restore {a.drl=rule}", new OperatorRequest.RestoreRules(Map.of("a.drl", "rule"))),
+          entry(
+              "policy-check-stored {a.drl=rule}",
+              new OperatorRequest.CheckStoredRules(Map.of("a.drl", "rule"))),
+          entry(
+              "policy-restore {a.drl=rule}",
+              new OperatorRequest.RestoreRules(Map.of("a.drl", "rule"))),
           entry("policy-apply {expected=3}", new ApplyRules(Map.of(), 3, false)),
           entry("policy-plan {}", new PreviewRules(Map.of(), false)),
           entry("policy-support {}", new CheckPolicySupport()),

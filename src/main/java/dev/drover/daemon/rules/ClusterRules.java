@@ -258,7 +258,9 @@ public final class ClusterRules {
             });
   }
 
-  /** Reports rules that no decision has needed yet, so that the operator can act before one does. */
+  /**
+   * Reports rules that no decision has needed yet, so that the operator can act before one does.
+   */
   private void preparationFailed(String node, Map<String, String> files, Throwable error) {
     boolean isKnown = describeLoadFailure() != null;
     loadFailure = LoadFailure.of(files, error);

@@ -1,9 +1,9 @@
 package dev.drover.cli.archive;
 
-import java.io.UncheckedIOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.change.ClusterBackup;
+import dev.drover.change.Polling;
 import dev.drover.cli.Drover;
 import dev.drover.cli.common.SchedulerLoader.TransitionPlannerLoader;
 import dev.drover.client.ClusterAccess;
@@ -17,13 +17,12 @@ import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.format.TextArchive;
 import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
-import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.transport.peer.SiteConfiguration;
-import dev.drover.change.Polling;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -102,11 +101,11 @@ class RestoreOfStoredDataTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "--dry-run "})
   void unusableRulesAreRejectedBeforeAnyChange(String option) throws Exception {
-    Path backup = write(TestScripts.TWO_NODE_CONFIGURATION, "", BAN.replace("Node($n", "Gone($n"));
+    Path backup = write(TestScripts.TWO_NODE_CONFIGURATION, "", BAN.replace("Node($n", "Unheard($n"));
 
     assertThat(run("cluster restore " + option + backup))
         .startsWith("65\n")
-        .contains("nothing was changed", "own.drl", "Gone", "hint: ");
+        .contains("nothing was changed", "own.drl", "Unheard", "hint: ");
     assertNothingWasChanged();
   }
 
@@ -141,8 +140,8 @@ class RestoreOfStoredDataTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "options: {x-drover-safe-to-run-twice: perhaps}",
-        "options: {x-drover-handover-margin: soon}",
+        "options: {x-drover-safe-to-run-twice: true, x-drover-handover-margin: 5s}",
+        "options: {x-drover-handover-margin: 0s}",
         "options: {x-drover-other-signer-exit-codes: 2}",
         "parameters: {password: \"secret-file:relative\"}"
       })
@@ -185,7 +184,8 @@ class RestoreOfStoredDataTest {
   private Path write(String configuration, Map<String, String> rules) throws IOException {
     Path file = Files.createTempDirectory(folder, "backup").resolve("backup.tar.gz");
     var backup =
-        new ClusterBackup(configuration, List.of(), StoredRules.ofFiles(rules).entries(), List.of());
+        new ClusterBackup(
+            configuration, List.of(), StoredRules.ofFiles(rules).entries(), List.of());
     TextArchive.write(file, "backup", backup.toFiles("ring", Instant.EPOCH), Instant.EPOCH);
     return file;
   }
@@ -193,7 +193,9 @@ class RestoreOfStoredDataTest {
   private String restoreWithOlderLeader(Path backup) {
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text);
-    String[] words = {"cluster", "restore", backup.toString(), "--site=" + folder.resolve("ann.yaml")};
+    String[] words = {
+      "cluster", "restore", backup.toString(), "--site=" + folder.resolve("ann.yaml")
+    };
     return Drover.run(new OlderLeader(cluster.access()), out, out, words) + "\n" + text;
   }
 
@@ -232,8 +234,7 @@ class RestoreOfStoredDataTest {
     return new RuleLoader() {
       @Override
       public TransitionPlanner load(Path rules) {
-        return COMPILED.computeIfAbsent(
-            "new " + read(rules), key -> real.load(rules));
+        return COMPILED.computeIfAbsent("new " + read(rules), key -> real.load(rules));
       }
 
       @Override

@@ -1,6 +1,5 @@
 package dev.drover.daemon.command.changes;
 
-import java.util.ArrayList;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.NodeMode;
 import dev.drover.change.OperatingSettings;
@@ -44,6 +43,7 @@ import dev.drover.state.ListedNodes;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.OperatorRole;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

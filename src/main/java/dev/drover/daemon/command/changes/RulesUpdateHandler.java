@@ -1,11 +1,5 @@
 package dev.drover.daemon.command.changes;
 
-import dev.drover.protocol.Capability;
-import dev.drover.protocol.MemberRequest;
-import dev.drover.protocol.MemberRequest.CompileStoredRules;
-import dev.drover.protocol.OperatorRequest.CheckStoredRules;
-import dev.drover.protocol.OperatorRequest.RestoreRules;
-import java.util.function.Function;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.LogEntryAppender;
@@ -19,11 +13,16 @@ import dev.drover.daemon.rules.NodeLossRehearsal;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
 import dev.drover.daemon.rules.RulesTrial;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MemberRequest;
 import dev.drover.protocol.MemberRequest.CompileRules;
+import dev.drover.protocol.MemberRequest.CompileStoredRules;
 import dev.drover.protocol.OperatorRequest.ApplyRules;
 import dev.drover.protocol.OperatorRequest.CheckPolicySupport;
+import dev.drover.protocol.OperatorRequest.CheckStoredRules;
 import dev.drover.protocol.OperatorRequest.PreviewRules;
+import dev.drover.protocol.OperatorRequest.RestoreRules;
 import dev.drover.state.LogEntry;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Instant;
@@ -33,8 +32,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -38,8 +38,7 @@ public final class SafeToRunTwiceCheck {
   }
 
   /** Does only the check that depends on the state of the cluster. */
-  public static Optional<String> findUnmarkedDuringSplit(
-      Configuration next, ClusterState present) {
+  public static Optional<String> findUnmarkedDuringSplit(Configuration next, ClusterState present) {
     return added(
             SafeToRunTwice.unmarkedServices(next),
             SafeToRunTwice.unmarkedServices(present.configuration()))

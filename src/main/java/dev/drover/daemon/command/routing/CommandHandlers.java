@@ -1,7 +1,5 @@
 package dev.drover.daemon.command.routing;
 
-import dev.drover.protocol.MemberRequest.CompileStoredRules;
-import org.jspecify.annotations.Nullable;
 import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
@@ -66,6 +64,7 @@ import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.CommandArguments;
 import dev.drover.protocol.MemberRequest;
 import dev.drover.protocol.MemberRequest.CompileRules;
+import dev.drover.protocol.MemberRequest.CompileStoredRules;
 import dev.drover.protocol.MemberRequest.NodeQuestion;
 import dev.drover.protocol.MemberRequest.RecordDeviceTest;
 import dev.drover.protocol.MemberRequest.ShowCondition;
@@ -77,6 +76,7 @@ import dev.drover.protocol.OperatorRequest.ShowEvents;
 import dev.drover.protocol.OperatorRequest.TestDevice;
 import dev.drover.protocol.ResponseData;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the handlers of one member, to which {@link CommandTable} assigns the commands. */
 final class CommandHandlers {
@@ -259,7 +259,14 @@ final class CommandHandlers {
     NodeCondition condition = localNode.condition().get();
     var data =
         new ResponseData(
-            null, null, null, false, null, NodeCondition.RELEASE, condition.disabledUnit(), clusterRules.describeLoadFailure());
+            null,
+            null,
+            null,
+            false,
+            null,
+            NodeCondition.RELEASE,
+            condition.disabledUnit(),
+            clusterRules.describeLoadFailure());
     respond.accept(CommandResponse.ok(condition.toText()).withData(data));
   }
 

@@ -1,10 +1,10 @@
 package dev.drover.daemon.command.routing;
 
-import dev.drover.daemon.command.reports.OlderLeaderStatus;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.ReaderResponseMasking;
 import dev.drover.daemon.command.agents.AgentToolHandler;
+import dev.drover.daemon.command.reports.OlderLeaderStatus;
 import dev.drover.daemon.command.surveys.ClusterObserver;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;

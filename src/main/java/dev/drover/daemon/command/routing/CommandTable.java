@@ -1,7 +1,5 @@
 package dev.drover.daemon.command.routing;
 
-import dev.drover.protocol.OperatorRequest.CheckStoredRules;
-import dev.drover.protocol.OperatorRequest.RestoreRules;
 import dev.drover.daemon.command.LeaderHandler;
 import dev.drover.daemon.command.RequiredRoles;
 import dev.drover.daemon.command.agents.AgentToolHandler;
@@ -20,6 +18,7 @@ import dev.drover.protocol.OperatorRequest.CancelNodeChange;
 import dev.drover.protocol.OperatorRequest.ChangeLocation;
 import dev.drover.protocol.OperatorRequest.ChangeNodes;
 import dev.drover.protocol.OperatorRequest.CheckPolicySupport;
+import dev.drover.protocol.OperatorRequest.CheckStoredRules;
 import dev.drover.protocol.OperatorRequest.CleanUpResource;
 import dev.drover.protocol.OperatorRequest.ConfirmConfigurationIndex;
 import dev.drover.protocol.OperatorRequest.ConfirmPoweredOff;
@@ -36,6 +35,7 @@ import dev.drover.protocol.OperatorRequest.PredictOutages;
 import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.protocol.OperatorRequest.PreviewRules;
 import dev.drover.protocol.OperatorRequest.PreviewTicket;
+import dev.drover.protocol.OperatorRequest.RestoreRules;
 import dev.drover.protocol.OperatorRequest.RunChecks;
 import dev.drover.protocol.OperatorRequest.SalvageLog;
 import dev.drover.protocol.OperatorRequest.SetAttribute;

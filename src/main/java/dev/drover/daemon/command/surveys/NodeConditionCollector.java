@@ -1,11 +1,10 @@
 package dev.drover.daemon.command.surveys;
 
-import dev.drover.daemon.rules.LoadFailure;
-import dev.drover.model.fact.ClusterProblem;
-import java.util.TreeMap;
 import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.messaging.PendingRequests;
+import dev.drover.daemon.rules.LoadFailure;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.MemberRequest.ShowCondition;
 import java.time.Duration;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

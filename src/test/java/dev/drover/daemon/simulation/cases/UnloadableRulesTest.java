@@ -42,7 +42,8 @@ class UnloadableRulesTest {
   /** Null stands for a whole copy, which has no manifest. */
   @ParameterizedTest
   @NullSource
-  @ValueSource(strings = {"", "fail-closed: true", "fail-closed: {options: [x-other]}", "disable: ["})
+  @ValueSource(
+      strings = {"", "fail-closed: true", "fail-closed: {options: [x-other]}", "disable: ["})
   void serviceStaysWhereItIs(@Nullable String manifest) {
     try (ScriptedCluster cluster = start(manifest)) {
       long starts = cluster.countCalls("start web");
