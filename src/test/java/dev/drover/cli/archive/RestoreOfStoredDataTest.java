@@ -101,7 +101,8 @@ class RestoreOfStoredDataTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "--dry-run "})
   void unusableRulesAreRejectedBeforeAnyChange(String option) throws Exception {
-    Path backup = write(TestScripts.TWO_NODE_CONFIGURATION, "", BAN.replace("Node($n", "Unheard($n"));
+    Path backup =
+        write(TestScripts.TWO_NODE_CONFIGURATION, "", BAN.replace("Node($n", "Unheard($n"));
 
     assertThat(run("cluster restore " + option + backup))
         .startsWith("65\n")
@@ -140,7 +141,7 @@ class RestoreOfStoredDataTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "options: {x-drover-safe-to-run-twice: true, x-drover-handover-margin: 5s}",
+        "options: [{when: {date: {during: {hours: 9-16}}}, values: {x-drover-safe-to-run-twice: true}}]",
         "options: {x-drover-handover-margin: 0s}",
         "options: {x-drover-other-signer-exit-codes: 2}",
         "parameters: {password: \"secret-file:relative\"}"
