@@ -1,5 +1,7 @@
 package dev.drover.scheduler;
 
+import dev.drover.model.AgentTable;
+import dev.drover.model.fact.AgentTrait;
 import dev.drover.model.fact.ConfiguredAgent;
 import dev.drover.model.plan.Examination;
 import dev.drover.model.plan.ExaminationResult.Defect;
@@ -16,8 +18,6 @@ import java.util.regex.Pattern;
 public record AbsentProviders(List<Provider> providers) {
   public static final AbsentProviders NONE = new AbsentProviders(List.of());
 
-  private static final Pattern NETWORK_AGENTS =
-      Pattern.compile("iface-.*|(wg-quick|ifup|openvpn|tinc).*");
   private static final Pattern HARDWARE_INTERFACES =
       Pattern.compile("(eth|en[ospx]|em|ib|bond|team)\\p{XDigit}.*");
 
@@ -54,15 +54,13 @@ public record AbsentProviders(List<Provider> providers) {
   }
 
   private static String pathOf(ConfiguredAgent agent) {
-    return switch (agent.type()) {
-      case "symlink" -> agent.parameter("link");
-      case "ZFS" -> "/" + agent.parameter("pool");
-      default -> AgentPurposes.providedPath(agent).replace("\\x2d", "-");
-    };
+    return AgentTable.findCreatedPath(agent.type())
+        .map(template -> AgentPurposes.fill(template, agent))
+        .orElseGet(() -> AgentPurposes.providedPath(agent).replace("\\x2d", "-"));
   }
 
   private static boolean createsInterface(ConfiguredAgent agent) {
-    return NETWORK_AGENTS.matcher(agent.type()).matches();
+    return agent.has(AgentTrait.NETWORK_INTERFACE);
   }
 
   /** Returns the name of the interface; empty if only the program's own files have it. */

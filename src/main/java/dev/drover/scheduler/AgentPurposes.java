@@ -1,36 +1,32 @@
 package dev.drover.scheduler;
 
+import dev.drover.model.AgentTable;
+import dev.drover.model.fact.AgentTrait;
 import dev.drover.model.fact.ConfiguredAgent;
 import dev.drover.model.fact.ServicePart.Purpose;
-import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Tells from the name and the parameters of an agent what it provides, and which paths it uses. */
 final class AgentPurposes {
-  private static final Set<String> VOLUMES =
-      Set.of("LVM", "LVM-activate", "Raid1", "mdraid", "ZFS", "crypt", "iscsi", "vdo-vol", "drbd");
-
-  private static final Pattern AUXILIARIES =
-      Pattern.compile(
-          "(?i).*(drbd|iscsid|open-iscsi|multipath|lvm|evms|cryptsetup|zfs|raid|rbd|persist|reservation).*"
-              + "|sfex|controld|o2cb|portblock|MailTo|Delay|Dummy|Stateful|ClusterMon|SysInfo|attribute|pingd?|ethmonitor|iface-.*|gcp-pd-move|openstack-.*");
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
 
   private static final int MAX_PATH_DEPTH = 32;
 
   private AgentPurposes() {}
 
   static Purpose of(ConfiguredAgent agent) {
-    if (agent.type().equals("Filesystem") || agent.type().endsWith(".mount")) {
+    if (agent.has(AgentTrait.FILE_SYSTEM) || agent.type().endsWith(".mount")) {
       return Purpose.MOUNT;
     }
-    if (VOLUMES.contains(agent.type())) {
+    if (agent.has(AgentTrait.VOLUME)) {
       return Purpose.VOLUME;
     }
     if (agent.isAddress()) {
       return Purpose.ADDRESS;
     }
-    return agent.reportsHealth() || AUXILIARIES.matcher(agent.type()).matches()
+    return agent.reportsHealth() || agent.has(AgentTrait.AUXILIARY)
         ? Purpose.AUXILIARY
         : Purpose.APPLICATION;
   }
@@ -41,21 +37,20 @@ final class AgentPurposes {
    */
   static String providedPath(ConfiguredAgent agent) {
     String path =
-        switch (agent.type()) {
-          case "Filesystem" -> agent.parameter("directory");
-          case "LVM" -> below("/dev/", agent.parameter("volgrpname"));
-          case "LVM-activate" ->
-              below(below("/dev/", agent.parameter("vgname")), "/" + agent.parameter("lvname"));
-          case "Raid1" -> agent.parameter("raiddev");
-          case "mdraid" -> agent.parameter("md_dev");
-          case "crypt" -> below("/dev/mapper/", agent.parameter("crypt_dev"));
-          default -> mountPointOfUnit(agent.type());
-        };
+        AgentTable.findStoragePath(agent.type())
+            .map(template -> fill(template, agent))
+            .orElseGet(() -> mountPointOfUnit(agent.type()));
     return path.replaceFirst("/$", "");
   }
 
-  private static String below(String directory, String name) {
-    return directory.isEmpty() || name.isEmpty() ? "" : directory + name;
+  /** Replaces the parameters in the template of a path; empty if the first one is not set. */
+  static String fill(String template, ConfiguredAgent agent) {
+    Matcher placeholders = PLACEHOLDER.matcher(template);
+    if (placeholders.find() && agent.parameter(placeholders.group(1)).isEmpty()) {
+      return "";
+    }
+    return placeholders.replaceAll(
+        found -> Matcher.quoteReplacement(agent.parameter(found.group(1))));
   }
 
   private static String mountPointOfUnit(String unit) {

@@ -10,6 +10,7 @@ import dev.drover.model.config.LocationConstraint.LocationRule;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.StatedWitnesses;
+import dev.drover.model.fact.AgentTrait;
 import dev.drover.model.fact.ConfiguredAgent;
 import dev.drover.model.fact.ConfiguredCheck;
 import dev.drover.model.fact.LocationCondition;
@@ -172,7 +173,7 @@ final class CheckFacts {
         facts.stream()
             .filter(ConfiguredAgent.class::isInstance)
             .map(ConfiguredAgent.class::cast)
-            .filter(agent -> agent.type().matches("pingd?"))
+            .filter(agent -> agent.has(AgentTrait.PING))
             .toList();
     for (LocationPreference preference :
         LocationFacts.of(

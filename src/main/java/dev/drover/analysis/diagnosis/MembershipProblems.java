@@ -9,8 +9,8 @@ import dev.drover.controller.gate.LostChanges;
 import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
-import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.fact.AgentTrait;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.ProblemText;
@@ -24,7 +24,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -43,13 +42,6 @@ final class MembershipProblems extends ProblemSearch {
 
   /** From this number on, worker nodes that are missing are reported together. */
   private static final int MANY_WORKER_NODES = 4;
-
-  /**
-   * With these agents, an operator must rebuild a former primary before its node returns. So the
-   * daemon is disabled on purpose.
-   */
-  private static final Set<AgentId> AGENTS_WITHOUT_REJOIN =
-      Set.of(AgentId.parse("ocf:heartbeat:mariadb"), AgentId.parse("ocf:heartbeat:pgsqlms"));
 
   MembershipProblems(ClusterObservation observation) {
     super(observation);
@@ -272,7 +264,7 @@ final class MembershipProblems extends ProblemSearch {
         && configuration
             .allResources()
             .flatMap(resource -> Stream.ofNullable(resource.agent()))
-            .anyMatch(AGENTS_WITHOUT_REJOIN::contains);
+            .anyMatch(AgentTrait.NEEDS_MANUAL_REJOIN::appliesTo);
   }
 
   private void addBootProblem(String node, NodeCondition condition) {

@@ -1,7 +1,9 @@
 package dev.drover.cli.starter;
 
 import dev.drover.cli.common.UsageException;
+import dev.drover.model.AgentId;
 import dev.drover.model.config.Secrets;
+import dev.drover.model.fact.AgentTrait;
 import dev.drover.model.fact.FenceAgentKind;
 import dev.drover.transport.peer.Address;
 import java.nio.file.Path;
@@ -31,7 +33,6 @@ final class DeviceOptions {
   private static final Pattern SEPARATOR = Pattern.compile(",(?!\\d)");
 
   private static final Set<String> USER_PARAMETERS = Set.of("username", "login");
-  private static final Set<String> AGENTS_WITH_DEFAULT_USER = Set.of("fence_amt", "fence_pve");
   private static final Set<String> OTHER_CREDENTIALS =
       Set.of("identity_file", "password_script", "passwd_script");
   private static final String PASSWORD = "password";
@@ -188,7 +189,7 @@ final class DeviceOptions {
   }
 
   private static boolean needsPassword(String agent, Set<String> names) {
-    return (AGENTS_WITH_DEFAULT_USER.contains(agent)
+    return (AgentTrait.HAS_DEFAULT_USER.appliesTo(new AgentId("stonith", null, agent))
             || !Collections.disjoint(names, USER_PARAMETERS))
         && Collections.disjoint(names, OTHER_CREDENTIALS)
         && Collections.disjoint(names, Set.of(PASSWORD, "passwd"));

@@ -2,6 +2,7 @@ package dev.drover.daemon.execution;
 
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.Ipv6Announcer;
+import dev.drover.model.fact.AgentTrait;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,7 @@ final class AddressAnnouncement {
 
   /** Returns the call that announces the address of a monitor; empty for other resources. */
   static Optional<AgentCall> of(AgentCall monitor) {
-    if (!monitor.agent().type().equals("IPaddr2")) {
+    if (!AgentTrait.ANNOUNCES_ADDRESS.appliesTo(monitor.agent())) {
       return Optional.empty();
     }
     Map<String, String> parameters = new LinkedHashMap<>(monitor.parameters());

@@ -1,9 +1,9 @@
 package dev.drover.model.config;
 
 import dev.drover.model.AgentId;
+import dev.drover.model.fact.AgentTrait;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /** Lists which built-in examinations a resource gets. */
 public enum ExaminationScope {
@@ -16,9 +16,6 @@ public enum ExaminationScope {
   ALWAYS;
 
   public static final String OPTION = "x-drover-examine";
-
-  /** The agents whose {@code validate-all} was seen to be harmless and true on an idle node. */
-  private static final Set<String> VALIDATED_AGENTS = Set.of("ocf:heartbeat:IPaddr2");
 
   /** Returns the scope of a primitive with these options. */
   public static ExaminationScope of(AgentId agent, Map<String, String> options) {
@@ -34,6 +31,6 @@ public enum ExaminationScope {
     if ("drover".equals(agent.provider())) {
       return ALWAYS;
     }
-    return VALIDATED_AGENTS.contains(agent.toString()) ? IDLE : FILES;
+    return AgentTrait.VALIDATES_WHILE_IDLE.appliesTo(agent) ? IDLE : FILES;
   }
 }

@@ -2,12 +2,12 @@ package dev.drover.model.config;
 
 import dev.drover.model.AgentId;
 import dev.drover.model.RoleCommand;
+import dev.drover.model.fact.AgentTrait;
 import dev.drover.model.fact.ValueParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -18,10 +18,6 @@ import java.util.stream.Stream;
 public final class SafeToRunTwice {
   /** The resource option. Release 0.4.0 accepts it only with the prefix {@code x-}. */
   public static final String OPTION = "x-drover-safe-to-run-twice";
-
-  /** The agents that mount, activate or replicate storage. */
-  private static final Set<String> STORAGE_AGENTS =
-      Set.of("Filesystem", "LVM", "LVM-activate", "Raid1", "mdraid", "ZFS", "drbd");
 
   /**
    * A mark that has no effect.
@@ -172,7 +168,7 @@ public final class SafeToRunTwice {
   private static boolean isStorage(AgentId agent) {
     return agent.mayBeUnit()
         ? agent.type().endsWith(".mount") || agent.type().endsWith(".automount")
-        : STORAGE_AGENTS.contains(agent.type());
+        : AgentTrait.EXCLUSIVE_STORAGE.appliesTo(agent);
   }
 
   private static boolean readsBlockHeight(CheckConfig check) {

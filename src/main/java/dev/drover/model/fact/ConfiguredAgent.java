@@ -1,12 +1,12 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.AgentTable;
 import dev.drover.model.Ipv4Subnet;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Names the agent of a configured primitive, for checks. Parameters that differ between nodes give
@@ -20,28 +20,17 @@ import java.util.Set;
 @InputFact(from = Stage.VERIFY)
 public record ConfiguredAgent(
     String resource, String name, String type, Map<String, String> parameters) {
-  private static final Set<String> ADDRESS_AGENTS =
-      Set.of(
-          "IPaddr",
-          "IPaddr2",
-          "IPv6addr",
-          "IPsrcaddr",
-          "SendArp",
-          "Route",
-          "azure-lb",
-          "awseip",
-          "awsvip",
-          "aws-vpc-move-ip",
-          "gcp-ilb",
-          "gcp-vpc-move-vip",
-          "gcp-vpc-move-route");
+  /** Whether the agent is known to have a trait, such as {@code AgentTrait.FILE_SYSTEM}. */
+  public boolean has(AgentTrait trait) {
+    return AgentTable.lists(trait, name, type);
+  }
 
   /**
    * Whether the agent is one of those known to manage only an IP address or a route, such as {@code
    * IPaddr2}.
    */
   public boolean isAddress() {
-    return ADDRESS_AGENTS.contains(type);
+    return has(AgentTrait.ADDRESS);
   }
 
   /**
@@ -49,7 +38,7 @@ public record ConfiguredAgent(
    * nginx}.
    */
   public boolean isKnownProxy() {
-    return type.matches("(haproxy|nginx|envoy|traefik)(\\.service)?");
+    return has(AgentTrait.PROXY);
   }
 
   /**
@@ -57,7 +46,7 @@ public record ConfiguredAgent(
    * These set health attributes of their node.
    */
   public boolean reportsHealth() {
-    return name.equals("check:node") || name.startsWith("ocf:pacemaker:Health");
+    return has(AgentTrait.HEALTH_REPORTER);
   }
 
   /**
@@ -71,18 +60,14 @@ public record ConfiguredAgent(
 
   /** Whether the agent mounts a file system whose type only one node may mount at a time. */
   public boolean mountsExclusively() {
-    return type.equals("Filesystem")
+    return has(AgentTrait.FILE_SYSTEM)
         && parameter("fstype").matches("ext[234]|xfs|btrfs|jfs|reiserfs|f2fs|vfat|ntfs")
         && !parameter("options").matches("(.*,)?r?bind(,.*)?");
   }
 
   /** The name of the parameter with the address that the agent adds; empty if it adds none. */
   public String addressParameter() {
-    return switch (type) {
-      case "IPaddr", "IPaddr2" -> "ip";
-      case "IPv6addr" -> "ipv6addr";
-      default -> "";
-    };
+    return AgentTable.findAddressParameter(type).orElse("");
   }
 
   /** The address that the agent adds to an interface, in lower case; empty if it adds none. */

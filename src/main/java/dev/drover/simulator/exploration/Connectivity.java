@@ -4,6 +4,7 @@ import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.fact.AgentTrait;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
@@ -36,21 +37,18 @@ record Connectivity(String primitive, String attribute, long healthyValue) {
     }
     Map<String, String> parameters = SettingSet.combine(resource.parameters());
     long multiplier = ValueParser.parseLong(parameters.getOrDefault("multiplier", ""), 1);
-    return switch (agent.type()) {
-      case "ping", "pingd" -> {
-        int hosts = parameters.getOrDefault("host_list", "").strip().split("\\s+", -1).length;
-        yield Optional.of(
-            new Connectivity(
-                resource.id(), parameters.getOrDefault("name", "pingd"), hosts * multiplier));
-      }
-      case "ethmonitor" -> {
-        String usualName = "ethmonitor-" + parameters.getOrDefault("interface", "");
-        yield Optional.of(
-            new Connectivity(
-                resource.id(), parameters.getOrDefault("name", usualName), multiplier));
-      }
-      default -> Optional.empty();
-    };
+    if (AgentTrait.PING.appliesTo(agent)) {
+      int hosts = parameters.getOrDefault("host_list", "").strip().split("\\s+", -1).length;
+      return Optional.of(
+          new Connectivity(
+              resource.id(), parameters.getOrDefault("name", "pingd"), hosts * multiplier));
+    }
+    if (AgentTrait.LINK_MONITOR.appliesTo(agent)) {
+      String usualName = "ethmonitor-" + parameters.getOrDefault("interface", "");
+      return Optional.of(
+          new Connectivity(resource.id(), parameters.getOrDefault("name", usualName), multiplier));
+    }
+    return Optional.empty();
   }
 
   /**
