@@ -1,9 +1,9 @@
 package dev.drover.change;
 
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.format.DurationFormat;
 import dev.drover.format.report.ChangeSummary;
 import dev.drover.format.report.transition.ChangeReport;
+import dev.drover.model.DurationFormat;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.plan.Outage;

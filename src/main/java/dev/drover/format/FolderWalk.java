@@ -2,7 +2,6 @@ package dev.drover.format;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -61,15 +60,10 @@ public final class FolderWalk {
     return files.stream().sorted().toList();
   }
 
-  /**
-   * Returns the beginning of a file, to guess its format; empty if it cannot be read. Letters of
-   * ASCII are the same in UTF-8 and UTF-16.
-   */
+  /** Returns the beginning of a file, to guess its format; empty if it cannot be read. */
   public static String readBeginning(Path file) {
     try (InputStream content = Files.newInputStream(file)) {
-      return new String(content.readNBytes(BEGINNING_BYTES), StandardCharsets.ISO_8859_1)
-          .replace("\0", "")
-          .replaceFirst("\\A[\\xef\\xbb\\xbf\\xfe\\xff]+", "");
+      return UnicodeText.decodeLeniently(content.readNBytes(BEGINNING_BYTES));
     } catch (IOException unreadable) {
       return "";
     }

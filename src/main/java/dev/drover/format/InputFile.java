@@ -31,10 +31,9 @@ public record InputFile(String name, InputStream content, boolean isXml) impleme
   private static final int BEGINNING = 512;
 
   private static final int TAR_MARK = 257;
+  private static final String TAR_ARCHIVE = "a tar archive";
 
-  /** Matches the start of XML, after spaces and the marks and zeros of UTF-8 and UTF-16. */
-  private static final Pattern XML_START =
-      Pattern.compile("[\\s\\x00\\xef\\xbb\\xbf\\xfe\\xff]*+<");
+  private static final Pattern XML_START = Pattern.compile("\\s*+<");
 
   /**
    * Opens a file.
@@ -46,7 +45,7 @@ public record InputFile(String name, InputStream content, boolean isXml) impleme
     try {
       BufferedInputStream content = CompressedInput.unpack(stream);
       content.mark(BEGINNING);
-      String beginning = new String(content.readNBytes(BEGINNING), StandardCharsets.ISO_8859_1);
+      byte[] beginning = content.readNBytes(BEGINNING);
       content.reset();
       String archive = archiveFormat(beginning);
       if (archive != null) {
@@ -56,7 +55,7 @@ public record InputFile(String name, InputStream content, boolean isXml) impleme
             "a cluster file, a scenario or a CIB",
             "unpack it, and specify the resulting directory instead");
       }
-      return new InputFile(path.toString(), content, isXml(beginning));
+      return new InputFile(path.toString(), content, isXml(UnicodeText.decodeLeniently(beginning)));
     } catch (DamagedArchiveException damaged) {
       stream.close();
       throw damaged.describe(path.toString());
@@ -83,22 +82,22 @@ public record InputFile(String name, InputStream content, boolean isXml) impleme
 
   /** Returns whether a content is a CIB, perhaps a compressed one, and closes the stream. */
   public static boolean isCib(InputStream input) throws IOException {
-    String beginning = readBeginning(input);
-    return isXml(beginning) && beginning.replace("\0", "").contains("<cib");
+    String beginning = UnicodeText.decodeLeniently(readBeginning(input));
+    return isXml(beginning) && beginning.contains("<cib");
   }
 
   /** Returns whether a file is a tar archive, perhaps a compressed one. */
   public static boolean isTarArchive(Path path) throws IOException {
-    return readBeginning(openStream(path)).startsWith("ustar", TAR_MARK);
+    return TAR_ARCHIVE.equals(archiveFormat(readBeginning(openStream(path))));
   }
 
-  /** Returns the beginning of a file's content; an empty text if it is damaged. */
-  private static String readBeginning(InputStream input) throws IOException {
+  /** Returns the beginning of a file's content; no bytes if it is damaged. */
+  private static byte[] readBeginning(InputStream input) throws IOException {
     try (input;
         BufferedInputStream content = CompressedInput.unpack(input)) {
-      return new String(content.readNBytes(BEGINNING), StandardCharsets.ISO_8859_1);
+      return content.readNBytes(BEGINNING);
     } catch (DamagedArchiveException damaged) {
-      return "";
+      return new byte[0];
     }
   }
 
@@ -107,9 +106,10 @@ public record InputFile(String name, InputStream content, boolean isXml) impleme
     return XML_START.matcher(text).lookingAt();
   }
 
-  private static @Nullable String archiveFormat(String beginning) {
+  private static @Nullable String archiveFormat(byte[] bytes) {
+    String beginning = new String(bytes, StandardCharsets.ISO_8859_1);
     if (beginning.startsWith("ustar", TAR_MARK)) {
-      return "a tar archive";
+      return TAR_ARCHIVE;
     }
     if (beginning.startsWith("PK\u0003\u0004")) {
       return "a zip archive";

@@ -1,5 +1,6 @@
 package dev.drover.format;
 
+import dev.drover.model.DurationFormat;
 import dev.drover.model.DurationParser;
 import dev.drover.model.Score;
 import dev.drover.model.fact.ValueParser;

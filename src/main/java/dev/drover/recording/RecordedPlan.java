@@ -2,7 +2,7 @@ package dev.drover.recording;
 
 import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.controller.transition.FencingEffects;
-import dev.drover.format.DurationFormat;
+import dev.drover.model.DurationFormat;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.TransitionGraph;

@@ -4,6 +4,7 @@ import dev.drover.controller.dispatch.EventLine;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.controller.transition.ResourceCleanup;
+import dev.drover.model.DurationFormat;
 import dev.drover.model.Role;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.plan.ClusterAssessment;
@@ -30,7 +31,6 @@ import dev.drover.simulator.cluster.StatedExaminations;
 import dev.drover.simulator.fencing.SimulatedDevices.Health;
 import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.ConfigurationChange;
-import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
@@ -203,7 +203,7 @@ final class EventApplier {
           .log()
           .addNote(
               "a real cluster reacts %s later, because of `node-timeout`"
-                  .formatted(Expectation.describe(delay)));
+                  .formatted(DurationFormat.format(delay)));
     }
   }
 

@@ -1,8 +1,8 @@
 package dev.drover.simulator;
 
+import dev.drover.model.DurationFormat;
 import dev.drover.simulator.cluster.FencingAttempt;
 import dev.drover.simulator.cluster.PerformedAction;
-import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Expectation.ActionDoneInTime;
 import dev.drover.simulator.scenario.Expectation.ActionNotDoneWithin;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
@@ -98,7 +98,7 @@ final class TimingChecks {
     return PerformedActionLog.describe(action)
         + " began "
         + delayOf(action, after)
-            .map(delay -> Expectation.describe(delay) + " after " + origin)
+            .map(delay -> DurationFormat.format(delay) + " after " + origin)
             .orElse("before " + origin + " had succeeded");
   }
 }

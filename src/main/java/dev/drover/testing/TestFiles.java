@@ -6,6 +6,7 @@ import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.Prose;
 import dev.drover.format.SetAsideFiles;
 import dev.drover.format.ShellCommand;
+import dev.drover.format.UnicodeText;
 import dev.drover.loading.FolderSearch;
 import dev.drover.loading.SimulationInput;
 import dev.drover.rules.example.ExampleFiles;
@@ -13,7 +14,6 @@ import dev.drover.rules.source.SkippedRuleFiles;
 import dev.drover.simulator.reader.FeatureReader;
 import dev.drover.simulator.scenario.Scenario;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -89,9 +89,7 @@ public final class TestFiles {
     if (!Files.isReadable(file)) {
       return true;
     }
-    // Without its zeros, UTF-16 has the same letters.
-    String text =
-        new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).replace("\0", "");
+    String text = UnicodeText.decodeLeniently(Files.readAllBytes(file));
     if (SCENARIO_KEY.matcher(text).find()) {
       return true;
     }

@@ -1,6 +1,6 @@
 package dev.drover.transport;
 
-import dev.drover.format.DurationFormat;
+import dev.drover.model.DurationFormat;
 import dev.drover.transport.Connection.ConnectionListener;
 import dev.drover.transport.Disconnection.DisconnectReason;
 import dev.drover.transport.peer.PeerIdentity;

@@ -2,7 +2,7 @@ package dev.drover.analysis.switchover;
 
 import dev.drover.analysis.diagnosis.InstanceProgress;
 import dev.drover.analysis.switchover.RestartStep.Awaited;
-import dev.drover.format.DurationFormat;
+import dev.drover.model.DurationFormat;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.plan.ResourceAssessment;

@@ -1,7 +1,7 @@
 package dev.drover.analysis.switchover;
 
 import dev.drover.analysis.switchover.EndpointAnswer.Result;
-import dev.drover.format.DurationFormat;
+import dev.drover.model.DurationFormat;
 import dev.drover.model.config.ClientEndpoint;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;

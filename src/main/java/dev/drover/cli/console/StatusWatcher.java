@@ -1,6 +1,6 @@
 package dev.drover.cli.console;
 
-import dev.drover.format.DurationFormat;
+import dev.drover.model.DurationFormat;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
 import dev.drover.protocol.OperatorRequest.ShowStatus;

@@ -1,6 +1,6 @@
 package dev.drover.daemon.membership;
 
-import dev.drover.format.DurationFormat;
+import dev.drover.model.DurationFormat;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ClusterProblem;

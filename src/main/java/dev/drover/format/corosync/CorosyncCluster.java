@@ -1,8 +1,8 @@
 package dev.drover.format.corosync;
 
-import dev.drover.format.DurationFormat;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
+import dev.drover.model.DurationFormat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package dev.drover.format.report;
 
-import dev.drover.format.DurationFormat;
+import dev.drover.model.DurationFormat;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;

@@ -1,10 +1,10 @@
 package dev.drover.format.yaml;
 
-import dev.drover.format.DurationFormat;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.OptionDefinition.OptionType;
 import dev.drover.format.configuration.ResourceTemplates;
+import dev.drover.model.DurationFormat;
 import dev.drover.model.DurationParser;
 import dev.drover.model.Grouping;
 import dev.drover.model.config.CheckConfig;

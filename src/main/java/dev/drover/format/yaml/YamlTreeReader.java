@@ -4,14 +4,12 @@ import dev.drover.format.InputException;
 import dev.drover.format.InputFile;
 import dev.drover.format.MisleadingCharacters;
 import dev.drover.format.Prose;
+import dev.drover.format.UnicodeText;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -57,9 +55,6 @@ public final class YamlTreeReader {
 
   /** The maximum number of nodes in a file. Nodes that an alias repeats count again. */
   private static final int MAX_NODES = 2_000_000;
-
-  /** Some editors begin a file with it. */
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   /**
    * Recognizes only missing values. Numbers and dates stay text, so their patterns are not tried.
@@ -159,10 +154,7 @@ public final class YamlTreeReader {
     return load(file, new ProblemCollector(file.toString()));
   }
 
-  /**
-   * Returns the text of a stream. It is UTF-8, or UTF-16 with the mark that Windows writes at its
-   * beginning.
-   */
+  /** Returns the text of a stream. */
   public static String load(InputStream input, ProblemCollector problems)
       throws IOException, InputException {
     byte[] bytes = input.readNBytes(MAX_SIZE + 1);
@@ -172,27 +164,15 @@ public final class YamlTreeReader {
           new Prose("more than " + MAX_SIZE + " bytes"),
           "a file of at most " + MAX_SIZE + " bytes");
     }
-    Charset charset =
-        hasUtf16ByteOrderMark(bytes) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-    ByteBuffer undecoded = ByteBuffer.wrap(bytes);
-    CharBuffer text = CharBuffer.allocate(bytes.length);
-    if (charset.newDecoder().decode(undecoded, text, true).isError()) {
+    try {
+      return UnicodeText.decode(bytes);
+    } catch (CharacterCodingException invalid) {
+      String text = UnicodeText.decodeLeniently(bytes);
       throw problems.stopWith(
-          endOf(text.flip()),
-          new Prose("bytes that are not " + charset),
+          endOf(text.split("\uFFFD", 2)[0]),
+          new Prose("bytes that are not UTF-8"),
           "text in UTF-8: save the file with this encoding");
     }
-    String decoded = text.flip().toString();
-    return decoded.startsWith(BYTE_ORDER_MARK) ? decoded.substring(1) : decoded;
-  }
-
-  private static boolean hasUtf16ByteOrderMark(byte[] bytes) {
-    if (bytes.length < 2) {
-      return false;
-    }
-    boolean isLittleEndian = bytes[0] == (byte) 0xff && bytes[1] == (byte) 0xfe;
-    boolean isBigEndian = bytes[0] == (byte) 0xfe && bytes[1] == (byte) 0xff;
-    return isLittleEndian || isBigEndian;
   }
 
   /** Returns the position after a text. */

@@ -1,7 +1,9 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.DurationFormat;
 import dev.drover.model.NaturalOrder;
 import dev.drover.model.config.LocationConstraint;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 
@@ -39,7 +41,7 @@ public final class FindingText {
 
   /** Writes a duration as a configuration accepts it. */
   public static String duration(long millis) {
-    return millis % 1000 == 0 ? millis / 1000 + "s" : millis + "ms";
+    return DurationFormat.format(Duration.ofMillis(millis));
   }
 
   /** Returns the first interval from ten seconds that is not among some in milliseconds. */

@@ -3,7 +3,7 @@ package dev.drover.simulator.exploration;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
-import dev.drover.format.DurationFormat;
+import dev.drover.model.DurationFormat;
 import dev.drover.model.NodeKind;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;

@@ -2,13 +2,13 @@ package dev.drover.simulator.exploration;
 
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
+import dev.drover.model.DurationFormat;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.signer.SignerConfig;
 import dev.drover.simulator.reader.ScenarioReader;
 import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.ConfigurationChange;
-import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.Scenario.Step;
 import dev.drover.simulator.scenario.ScenarioEvent;
@@ -177,7 +177,7 @@ public record ScenarioWriter(
           "lags",
           lag == null
               ? map("node", lags.node())
-              : map("node", lags.node(), "by", Expectation.describe(lag)));
+              : map("node", lags.node(), "by", DurationFormat.format(lag)));
     } else if (event instanceof ScenarioEvent.LeaderChanges) {
       return map("leader", "changes");
     } else if (event instanceof ScenarioEvent.TimePasses passes) {

@@ -1,6 +1,6 @@
 package dev.drover.simulator.page;
 
-import dev.drover.format.DurationFormat;
+import dev.drover.model.DurationFormat;
 import dev.drover.model.ElapsedTime;
 import dev.drover.model.signer.HandoverWait;
 import dev.drover.simulator.StepReport;

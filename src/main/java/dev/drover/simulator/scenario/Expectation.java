@@ -1,5 +1,6 @@
 package dev.drover.simulator.scenario;
 
+import dev.drover.model.DurationFormat;
 import dev.drover.model.Role;
 import java.time.Duration;
 import java.util.List;
@@ -166,9 +167,9 @@ public sealed interface Expectation {
     public String description() {
       return "the cluster does "
           + action.description()
-          + (atLeast == null ? "" : " at least " + describe(atLeast))
+          + (atLeast == null ? "" : " at least " + DurationFormat.format(atLeast))
           + (atLeast == null || within == null ? "" : " and")
-          + (within == null ? "" : " within " + describe(within))
+          + (within == null ? "" : " within " + DurationFormat.format(within))
           + describeOrigin(after);
     }
   }
@@ -184,13 +185,8 @@ public sealed interface Expectation {
     @Override
     public String description() {
       return "the cluster does not %s within %s%s"
-          .formatted(action.description(), describe(within), describeOrigin(after));
+          .formatted(action.description(), DurationFormat.format(within), describeOrigin(after));
     }
-  }
-
-  /** Describes a time as scenario files write it. */
-  static String describe(Duration time) {
-    return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
   }
 
   private static String describeOrigin(@Nullable ActionPattern after) {

@@ -1,6 +1,6 @@
 package dev.drover.simulator.warning;
 
-import dev.drover.format.DurationFormat;
+import dev.drover.model.DurationFormat;
 import dev.drover.simulator.PerformedActionLog;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.AppliedEvent;

@@ -1,10 +1,10 @@
 package dev.drover.simulator.warning;
 
 import dev.drover.controller.transition.FencingEffects;
+import dev.drover.model.DurationFormat;
 import dev.drover.simulator.FencingRace;
 import dev.drover.simulator.PerformedActionLog;
 import dev.drover.simulator.StepReport;
-import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Expectation.ActionDoneInTime;
 import dev.drover.simulator.scenario.Expectation.ActionNotDoneWithin;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
@@ -57,7 +57,7 @@ final class PeriodWarnings {
     Instant reached = action.type().targetsNode() ? complete.end() : complete.lastStart();
     Duration needed = Duration.between(origin, reached);
     if (needed.compareTo(within) > 0) {
-      String time = Expectation.describe(needed);
+      String time = DurationFormat.format(needed);
       return Optional.of(
           passed.warn(
               Kind.PARTIAL_ACTION,
@@ -71,7 +71,7 @@ final class PeriodWarnings {
               Kind.FENCING_TIMING,
               "`%s` is in time only if the random fencing delay is short"
                   .formatted(action.description()),
-              "allow at least " + Expectation.describe(longest)));
+              "allow at least " + DurationFormat.format(longest)));
     }
     return Optional.empty();
   }
@@ -114,7 +114,7 @@ final class PeriodWarnings {
                 Kind.UNTESTED_PERIOD,
                 "the scenario ends %s before the period of %s is over"
                     .formatted(
-                        Expectation.describe(remaining), Expectation.describe(expected.within())),
+                        DurationFormat.format(remaining), DurationFormat.format(expected.within())),
                 "after the last event, add")
             .withStep(SuggestedSteps.timePasses(expected.within())));
   }
@@ -133,7 +133,7 @@ final class PeriodWarnings {
                     "`%s` began %s into the period, in another step"
                         .formatted(
                             PerformedActionLog.describe(attempt),
-                            Expectation.describe(Duration.between(origin, attempt.startTime()))),
+                            DurationFormat.format(Duration.between(origin, attempt.startTime()))),
                     "to check all steps, put the expectation behind `Given after every step,` or under `always`"));
   }
 
@@ -161,7 +161,7 @@ final class PeriodWarnings {
                         "the expectation {happens: %s, at-least: %s, after: %s} is met"
                             .formatted(
                                 expected.action().description(),
-                                Expectation.describe(expected.within()),
+                                DurationFormat.format(expected.within()),
                                 after.description())));
   }
 

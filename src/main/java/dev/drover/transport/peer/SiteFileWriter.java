@@ -2,7 +2,7 @@ package dev.drover.transport.peer;
 
 import static java.util.Map.entry;
 
-import dev.drover.format.DurationFormat;
+import dev.drover.model.DurationFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.drover.transport.peer;
 
-import dev.drover.format.DurationFormat;
 import dev.drover.format.Prose;
 import dev.drover.format.yaml.MapReader;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNode.TextPosition;
+import dev.drover.model.DurationFormat;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package dev.drover.format;
+package dev.drover.model;
 
 import java.time.Duration;
 
