@@ -14,12 +14,12 @@
       - UnresolvedCheckFailure: [web, n1]
       - UnresolvedCheckFailure: [web, n2]
       - CurrentFailCount: [web, n1, 1]
-      - FailureResponse: [{historyId: web@n1, failCountName: web, node: n1, operation: monitor, intervalMs: 1000}, RESTART]
+      - OnlyMonitorFailed: [web, n1, web@n1]
     concludes: [{ClearFailCount: [web@n1, n1, its checks fail on other nodes too]}]
   silent:
     - changed: {CurrentFailCount: {count: 1000000}}
-    - changed: {FailureResponse: {onFail: FENCE}}
-    - with: {FailureResponse: [{historyId: web@n1, operation: demote}, RESTART]}
+    - with: {FailureResponse: [{historyId: web@n1, operation: monitor, intervalMs: 1000}, FENCE]}
+    - without: {OnlyMonitorFailed: [web, n1, web@n1]}
 
 "A resource whose checks fail on several nodes avoids these nodes":
   fires:
@@ -41,3 +41,25 @@
     concludes: [{PromotionScoreOnNode: ["db:0", n1, 2, its role commands]}]
   silent:
     - changed: {Resource: {options: {}}}
+
+"The failures of promotions and demotions are counted apart":
+  fires:
+    given: [{NodeAttribute: [n1, "fail-count-db#promote_0", "2"]}]
+    concludes: [{RoleFailCount: [db, n1, promote, 2]}]
+  silent:
+    - changed: {NodeAttribute: {name: "fail-count-db#start_0"}}
+    - changed: {NodeAttribute: {name: "last-failure-db#promote_0"}}
+
+"A failed check is the only failure in a history without a failed start, stop or promotion":
+  fires:
+    given:
+      - UnresolvedCheckFailure: [web, n1]
+      - FailureResponse: [{historyId: web@n1, failCountName: web, node: n1, operation: monitor, intervalMs: 1000}, RESTART]
+    concludes: [{OnlyMonitorFailed: [web, n1, web@n1]}]
+  silent:
+    - with: {FailureResponse: [{historyId: web@n1, operation: start}, RESTART]}
+    - with: {FailureResponse: [{historyId: web@n1, operation: demote}, RESTART]}
+    - with:
+        - FailureResponse: [{historyId: web@n1, operation: demote, order: 1}, RESTART]
+        - RecordedResult: {historyId: web@n1, operation: stop, order: 2}
+        - RoleFailCount: [web, n1, promote, 1]

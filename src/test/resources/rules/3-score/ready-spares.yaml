@@ -22,7 +22,7 @@
     concludes: [{LimitedReadiness: ["db:0", n1, UNRELIABLE, repeated failures]}]
   silent:
     - changed: {TotalFailCount: {count: 1}}
-    - with: {NodeAttribute: [n1, "fail-count-db#demote_0", "1"]}
+    - with: {RoleFailCount: [db, n1, demote, 1]}
     - changed: {RunningInstance: {holdsRole: true}}
     - changed: {Resource: {options: {}}}
     - with: {PromotionScoreOnNode: [dbs, n1, 1000000]}
@@ -32,8 +32,8 @@
     given:
       - Resource: {id: "db:0", kind: PRIMITIVE, promotable: true, failCountName: db}
       - CurrentFailCount: [db, n1, 2]
-      - NodeAttribute: [n1, "fail-count-db#promote_0", "2"]
+      - RoleFailCount: [db, n1, promote, 2]
     concludes: [{LimitedReadiness: ["db:0", n1, CANNOT_BE_PROMOTED, failed promotions]}]
   silent:
-    - changed: {NodeAttribute: {value: "1"}}
+    - changed: {RoleFailCount: {count: 1}}
     - with: {RunningInstance: ["db:0", n1, true]}

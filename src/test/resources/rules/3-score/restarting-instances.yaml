@@ -7,17 +7,15 @@
       - Resource: {id: "proxy:1", kind: PRIMITIVE, baseName: proxy, failCountName: proxy, outermost: proxies}
       - ColocationPair: {id: c, dependent: address, primary: proxies, nodeAttribute: "#uname", score: INFINITY}
       - Active: {resource: "proxy:1", node: n2}
-      - Online: n1
       - Online: n2
-      - TotalFailCount: ["proxy:1", n1, 1]
+      - LostInstance: ["proxy:1", n1]
     concludes: [{RunningAlternative: [address, proxy, n1, n2]}]
   silent:
-    - with: [{Resource: {id: "proxy:0", baseName: proxy, outermost: proxies}}, {Active: {resource: "proxy:0", node: n1}}]
     - with: {Failed: ["proxy:1", n2, true]}
     - with: {UnresolvedCheckFailure: [proxy, n2]}
     - with: {HistorySummary: {resource: "proxy:1", node: n2, starting: true}}
     - changed: {ColocationPair: {score: 100}}
-    - changed: {TotalFailCount: {count: 0}}
+    - changed: {LostInstance: {node: n2}}
     - without: {Online: n2}
     - changed: {MarkedServices: {unmarked: [db]}}
 
@@ -38,3 +36,17 @@
     - changed: {LocationPreference: {score: 50}}
     - changed: {LocationPreference: {node: n2}}
     - without: RunningAlternative
+
+"If all services are safe to run twice, an instance is lost where it has failed, until one is ready again":
+  fires:
+    given:
+      - MarkedServices: {unmarked: []}
+      - Resource: {id: proxies, kind: CLONE, outermost: proxies}
+      - Resource: {id: "proxy:1", kind: PRIMITIVE, baseName: proxy, failCountName: proxy, outermost: proxies}
+      - Online: n1
+      - TotalFailCount: ["proxy:1", n1, 1]
+    concludes: [{LostInstance: ["proxy:1", n1]}]
+  silent:
+    - with: [{Resource: {id: "proxy:0", baseName: proxy, outermost: proxies}}, {Active: {resource: "proxy:0", node: n1}}]
+    - changed: {TotalFailCount: {count: 0}}
+    - changed: {MarkedServices: {unmarked: [db]}}

@@ -3,15 +3,25 @@
     given:
       - UnresolvedCheckFailure: [peer, n1]
       - Resource: {id: peer, options: {drover-check.height.advances-within: 30s, migration-threshold: "2"}}
-      - CurrentTime: {seconds: 100}
+      - OnlyMonitorFailed: [peer, n1, peer@n1]
       - CurrentFailCount: [peer, n1, 2]
-      - FailureResponse: [{historyId: peer@n1, failCountName: peer, node: n1, operation: monitor, intervalMs: 1000}, RESTART]
     concludes: [{ClearFailCount: [peer@n1, n1, "it has no other node, and its progress may depend on it"]}]
   silent:
     - with: {Placed: [peer, n2, STARTED, peer]}
     - changed: {Resource: {options: {drover-check.up.command: "true", migration-threshold: "2"}}}
     - changed: {CurrentFailCount: {count: 1}}
     - changed: {CurrentFailCount: {count: 1000000}}
-    - changed: {FailureResponse: {onFail: STOP}}
-    - with: {FailureResponse: [{historyId: peer@n1, operation: start}, RESTART]}
-    - with: {FailureResponse: [{historyId: peer@n1, operation: demote}, RESTART]}
+    - with: {FailureResponse: [{historyId: peer@n1, operation: monitor, intervalMs: 1000}, STOP]}
+    - without: {OnlyMonitorFailed: [peer, n1, peer@n1]}
+    - with: [{Placed: [peer, n2, STARTED, peer]}, {OverdueHandover: [peer, n2, n3]}]
+
+"For the node that signed last, another node on which the handover is overdue is no place":
+  fires:
+    given:
+      - HandoverState: [peer, n1, true, true, 0, 0, false]
+      - HandoverState: [peer, n2, false, false, 10000, 0, false]
+      - CurrentTime: {seconds: 70}
+    concludes: [{OverdueHandover: [peer, n2, n1]}]
+  silent:
+    - changed: {CurrentTime: {seconds: 69}}
+    - with: {MaySign: [peer, n2]}

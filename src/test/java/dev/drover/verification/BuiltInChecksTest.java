@@ -534,6 +534,8 @@ class BuiltInChecksTest {
                   RED_BANS,
                   "resource: {clone: cpus, of: {primitive: cpu, agent: \"ocf:pacemaker:HealthCPU\"}}")
               .butNot(RED_BANS, "resource: {primitive: cpu, agent: \"ocf:pacemaker:HealthCPU\"}"),
+          reports("all-nodes-red", "", NODE_CHECK, RED_BANS, "option: symmetric-cluster: false")
+              .butNot(NODE_CHECK, "option: symmetric-cluster: false"),
           reports("health-ignored", "", NODE_CHECK).fixed(),
           reports(MOVES_IMPORTANT, "web", ofWeb("priority: 1"))
               .fixed()
