@@ -92,14 +92,6 @@ remove_start_guards() {
   done
 }
 
-# runs when the files of another version have replaced those of this one; an older release could not remove the guards
-remove_start_guards_after_downgrade() {
-  if ! grep -qs '^X-DroverStartGuards=yes' /usr/lib/systemd/system/drover.service; then
-    remove_start_guards
-    reload_systemd
-  fi
-}
-
 remove_cache() {
   rm -rf /var/cache/drover
 }

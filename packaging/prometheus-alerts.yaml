@@ -94,7 +94,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
-          description: "From then on no other node accepts its connections: `drover cluster renew DIR`"
+          description: "From then on no other node accepts its connections: `drover cluster renew --directory DIR`"
 
       - alert: DroverDiskFull
         expr: drover_data_free_bytes < 500e6

@@ -126,7 +126,7 @@ tests:
           - exp_labels: {job: drover, instance: a, severity: warning}
             exp_annotations:
               summary: The certificate of a expires in 1d 0h 0m 0s
-              description: "From then on no other node accepts its connections: `drover cluster renew DIR`"
+              description: "From then on no other node accepts its connections: `drover cluster renew --directory DIR`"
       - eval_time: 6m
         alertname: DroverDiskFull
         exp_alerts:

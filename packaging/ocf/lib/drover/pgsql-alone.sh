@@ -11,15 +11,10 @@
 alone_file=$run/continue-alone.conf
 MARK_ATTRIBUTE=ineligible-$resource
 NO_RECORD=none
-# The exit code of the tool if a member runs an earlier release.
-UNSUPPORTED=3
 # The waiting is turned on again when a standby lacks at most so many bytes, for which the next commits wait.
 MAX_RETURN_LAG=16777216
 
-call_record() {
-  [[ -x $tools/drover_eligibility ]] || return "$UNSUPPORTED"
-  "$tools/drover_eligibility" -r "$resource" "$@"
-}
+call_record() { "$tools/drover_eligibility" -r "$resource" "$@"; }
 
 # Sets `version`, and `marks` to the nodes that are not eligible.
 read_record() {
@@ -38,7 +33,7 @@ write_record() {
 
 mark_of() { "$tools/crm_attribute" --lifetime forever --quiet --node "$1" --name "$MARK_ATTRIBUTE" --query --default eligible; }
 
-# Every release can read a mark. Also succeeds if the cluster does not answer.
+# Also succeeds if the cluster does not answer.
 is_recorded_as_ineligible() { [[ $(mark_of "$1") != eligible ]]; }
 
 # has_named_standby NODE
@@ -51,7 +46,7 @@ has_named_standby() {
 }
 
 # Returns unless another primary has marked this node, whose server somebody has then started as a primary. A mark is harmless if a
-# restore of the cluster has made it void, or if the eligible nodes follow this one, as after a switchover under release 0.6.0.
+# restore of the cluster has made it void, or if the eligible nodes follow this one.
 require_undeposed() {
   local mark node
   is_listed "$this_node" "$marks" || return 0
@@ -187,12 +182,6 @@ find_marks() {
   echo "${marked[*]}"
 }
 
-# lift_mark_without_record NODE: while a member runs an earlier release, no primary can leave, so this write needs no version.
-lift_mark_without_record() {
-  [[ -n ${is_record_unsupported-} ]] && has_caught_up "$1" &&
-    "$tools/crm_attribute" --lifetime forever --node "$1" --name "$MARK_ATTRIBUTE" --delete
-}
-
 # has_marks NODES: succeeds if the record has exactly these.
 has_marks() {
   local node
@@ -216,16 +205,7 @@ update_record() {
 
 # Takes the next step of leaving or returning, and sets `marks` to the nodes that remain marked.
 keep_record() {
-  read_record
-  case $? in
-    0) ;;
-    "$UNSUPPORTED")
-      is_record_unsupported=yes
-      restore_waiting
-      return
-      ;;
-    *) return ;;
-  esac
+  read_record || return 0
   require_undeposed || return
   if [[ $version = "$NO_RECORD" ]] || ! may_continue_alone; then
     restore_waiting

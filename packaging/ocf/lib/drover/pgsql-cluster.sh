@@ -87,7 +87,7 @@ is_trusted() {
 
 end_trust() { rm -f "$run/trusted-until"; }
 
-# A node that cannot fence, or be fenced, may itself be the one that is cut off. The daemon of release 0.5.0 does not know the question.
+# A node that cannot fence, or be fenced, may itself be the one that is cut off.
 has_fencing_failed_since_stream() {
   local failed_at
   [[ -e $run/streamed-at ]] && failed_at=$("$tools/crm_node" --last-failed-fencing 2>/dev/null) && ((failed_at > $(<"$run/streamed-at")))

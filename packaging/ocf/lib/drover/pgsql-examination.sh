@@ -164,8 +164,7 @@ report_idle_parameter() {
     answer='replication is asynchronous; set synchronous_standby_names on every node'
   elif ! find_obstacle_to_leaving; then
     read_record
-    (($? != UNSUPPORTED)) || answer='a member runs an earlier release of Drover; upgrade it'
-    [[ $version != "$NO_RECORD" ]] || answer='no standby has been synchronous since it was set, with this release of Drover on every node'
+    [[ $version != "$NO_RECORD" ]] || answer='no standby has been synchronous since it was set'
     read_membership && ! may_continue_alone && answer='a standby has the agent of an earlier release; upgrade Drover there'
   fi
   [[ -z $answer ]] || notice "continue_alone_after has no effect, because $answer"

@@ -10,8 +10,8 @@ ask_server() {
 # Without a leader, a change would be delivered later, when it may be wrong. So only a different score is sent.
 update_score() {
   [[ $(score_of "$2") != "$1" ]] || return 0
-  # A mark also binds if this release cannot read the whole record.
-  if [[ $1 = "$STANDBY_SCORE" && -z $version ]] && is_recorded_as_ineligible "$2" && ! lift_mark_without_record "$2"; then return 0; fi
+  # A mark also binds if the whole record could not be read.
+  if [[ $1 = "$STANDBY_SCORE" && -z $version ]] && is_recorded_as_ineligible "$2"; then return 0; fi
   set_score "$1" "$2"
 }
 

@@ -2,7 +2,7 @@
 # The candidate refuses if one has more, and lowers its own score, so that the cluster chooses again.
 # shellcheck shell=bash disable=SC2034,SC2154 # the agent's files share their variables
 
-# The agent of release 0.5.0 uses this attribute too. Its value is TIMELINE#POSITION.
+# Its value is TIMELINE#POSITION.
 POSITION_ATTRIBUTE=lsn_location-$resource
 NO_POSITION='0#0'
 
@@ -189,7 +189,7 @@ promote() {
   ask fencing has_fencing_failed_since_stream
   ask mark is_recorded_as_ineligible "$this_node"
   [[ ! -e $run/rivals ]] || while read -r node _; do ask "position of $node" published_by "$node"; done <"$run/rivals"
-  { { read_record || (($? == UNSUPPORTED)); } && receive score score && receive nodes nodes; } ||
+  { read_record && receive score score && receive nodes nodes; } ||
     fail "$ERROR" "not promoted: the cluster does not answer"
   nodes=${nodes//$'\n'/ }
   if [[ $score != "$PRIMARY_SCORE" ]] || ! is_in_production; then

@@ -42,7 +42,6 @@ case_standby-of-a-primary-that-was-alone-is-not-promoted-whatever-its-score() {
   lose_power node1
   echo 1000 >"$CLUSTER/node2/master-db"
   parameters=()
-  touch "$CLUSTER/older-member"
   takeover_returns 1
   require "the refusal names no command" has_logged node2 'drover attribute unset node2 ineligible-db'
   rm "$CLUSTER/node2/ineligible-db"
@@ -163,17 +162,6 @@ case_continues-alone-although-its-settings-are-rewritten() {
   eventually "node1 does not continue alone" has_left node1
 }
 
-case_mark-is-lifted-although-the-standby-has-gone-back-to-the-last-release() {
-  continue_alone
-  touch "$CLUSTER/older-member"
-  monitor_primary node1
-  eventually "commits do not wait" is_waiting_on node1
-  expect "the marks" "$(marks)" node2
-  lead node1
-  settle node1 node2
-  expect "the marks" "$(marks)" ''
-}
-
 case_lag-does-not-make-a-synchronous-standby-ineligible() {
   start_pair_that_may_continue
   parameters+=(maxlag=10000)
@@ -192,22 +180,6 @@ case_restores-a-mark-that-was-removed-while-it-is-alone() {
   touch "$CLUSTER/leaderless"
   monitor_primary node1
   eventually "commits do not wait" is_waiting_on node1
-}
-
-case_parameter-has-no-effect-with-an-older-member-or-agent() {
-  parameters=(continue_alone_after=1)
-  make_synchronous
-  start_pair
-  eventually "node2 gets no score" is_scored node1 node2
-  refute "there is a record" test -e "$CLUSTER/version"
-  examination_says 0 node1 'no effect, because a standby has the agent of an earlier release'
-  touch "$CLUSTER/older-member"
-  settle node1 node2
-  monitor_primary node1
-  examination_says 0 node1 'no effect, because a member runs an earlier release'
-  returns 0 node2 stop
-  eventually "the sender does not exit" has_no_sender
-  refute "node1 continues alone" has_left node1
 }
 
 case_failed-promotion-leaves-the-former-primary-eligible() {

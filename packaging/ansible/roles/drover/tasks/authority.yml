@@ -30,7 +30,7 @@
     - name: Create the cluster's directory
       ansible.builtin.command: >-
         {{ drover_program | quote }} cluster init --if-missing --cluster {{ drover_cluster | quote }}
-        --output {{ drover_directory | quote }} {{ drover_node_options }} {{ drover_init_options | map('quote') | join(' ') }}
+        --output-dir {{ drover_directory | quote }} {{ drover_node_options }} {{ drover_init_options | map('quote') | join(' ') }}
       check_mode: "{{ ansible_check_mode and not drover_authority.stat.exists }}"
       changed_when: not drover_authority.stat.exists
 
@@ -44,7 +44,7 @@
     - name: Create the operators
       ansible.builtin.command: >-
         {{ drover_program | quote }} cluster operator add --if-missing --role {{ item.item.value | quote }}
-        {{ item.item.key | quote }} {{ drover_directory | quote }}
+        {{ item.item.key | quote }} --directory {{ drover_directory | quote }}
       loop: "{{ drover_found_operators.results }}"
       loop_control:
         label: "{{ item.item.key }}"

@@ -6,7 +6,7 @@
     - name: Check that the cluster can spare this daemon
       ansible.builtin.include_tasks: wait.yml
 
-    # Some clusters are never ready, and older releases cannot tell.
+    # Some clusters are never ready.
     - name: Find out whether every service can fail over
       ansible.builtin.command: drover cluster wait --ready {{ drover_pause_seconds }}s
       delegate_to: "{{ drover_command_host }}"

@@ -171,9 +171,8 @@ Signers:
   handover-unsupported:
     see: docs/upgrade.md
     text: |-
-      A member's release or the stored rules lack the handover, or the release lacks
-      `x-drover-validator-address`. Upgrade that member, or convert a copy of the
-      rules with `drover policy upgrade`.
+      The stored rules lack the handover. Convert the copy of the rules with
+      `drover policy upgrade`.
   block-time-ahead:
     see: docs/validator.md
     text: |-
@@ -235,6 +234,11 @@ Nodes and fencing:
     text: |-
       A rule warns of a node, by a `NodeWarning` without an id of its own. The
       sentence in `status` comes from that rule.
+  node-unsupported:
+    see: docs/upgrade.md
+    text: |-
+      A node runs a release that is too old for this cluster. It may lack safeguards
+      that the other nodes rely on, so changes are refused. Upgrade that node.
   fencing-pending:
     see: docs/fencing.md
     text: |-

@@ -178,7 +178,7 @@ public record ChangeEffect(
 
   /** Returns a warning for each request that a hold prevents. */
   public List<String> describeDefeats() {
-    return preview.knownDefeats().stream()
+    return preview.defeated().stream()
         .filter(request -> !request.isSigning())
         .map(DefeatedRequest::toWarning)
         .toList();

@@ -43,16 +43,11 @@ public record ClusterBackup(
     List<ConfigurationOverride> overrides,
     Map<String, String> rules,
     List<String> grantedTickets) {
-  /** The version of the files, which changes if an older Drover cannot read them. */
-  private static final String FORMAT = "1";
+  /** The version of the files, which changes if the last release could not read them. */
+  private static final String FORMAT = "3";
 
-  /**
-   * The version of a backup with a move or ban of one role, which an older Drover would misread.
-   */
-  private static final String FORMAT_WITH_ROLES = "2";
-
-  /** The version of a backup with a policy, which an older Drover would take for a whole copy. */
-  private static final String FORMAT_WITH_POLICY = "3";
+  /** Backups of format 1 lack moves and bans of one role, and those before format 3 a policy. */
+  private static final List<String> READABLE_FORMATS = List.of("1", "2", FORMAT);
 
   private static final String ABOUT = "about.yaml";
   private static final String CHANGES = "changes.yaml";
@@ -105,15 +100,12 @@ public record ClusterBackup(
    */
   public Map<String, String> toFiles(String cluster, Instant time) {
     Map<String, String> files = new LinkedHashMap<>();
-    String format =
-        overrides.stream().anyMatch(override -> override.role() != null)
-            ? FORMAT_WITH_ROLES
-            : FORMAT;
+    
     StoredRules stored = new StoredRules(rules);
     files.put(
         ABOUT,
         "cluster: %s%ntime: \"%s\"%nformat: %s%n"
-            .formatted(cluster, time, stored.isPolicy() ? FORMAT_WITH_POLICY : format));
+            .formatted(cluster, time, FORMAT));
     files.put(new ShownConfiguration(0, configuration).fileName(), configuration);
     files.put(
         CHANGES, CHANGES_COMMENT + lines(overrides.stream().map(ClusterBackup::toNode).toList()));
@@ -155,12 +147,12 @@ public record ClusterBackup(
         about instanceof YamlNode.Mapping map
             ? String.valueOf(YamlNodes.getText(map, "format"))
             : "none";
-    if (!List.of(FORMAT, FORMAT_WITH_ROLES, FORMAT_WITH_POLICY).contains(format)) {
+    if (!READABLE_FORMATS.contains(format)) {
       throw problem(
           archive + "/" + ABOUT,
           "the format " + format,
           "the format %s to %s: a newer Drover wrote this backup"
-              .formatted(FORMAT, FORMAT_WITH_POLICY));
+              .formatted(READABLE_FORMATS.get(0), FORMAT));
     }
     String configuration = files.getOrDefault("cluster.yaml", files.get("cluster.xml"));
     if (configuration == null) {

@@ -207,7 +207,7 @@ public final class ClusterStore implements ConfigurationStore {
     return ChangedChecks.tryIn(this, configuration);
   }
 
-  /** Returns the overrides as they were read last. An older leader omits their values. */
+  /** Returns the overrides as they were read last.  */
   public List<ConfigurationOverride> overrides() {
     return shown.overrides();
   }
@@ -216,28 +216,27 @@ public final class ClusterStore implements ConfigurationStore {
   public CommandResponse replace(
       ConfigurationText configuration, List<ConfigurationOverride> removedOverrides)
       throws IOException {
-    CommandResponse response =
-        configuration.text().equals(shown.text())
-            ? CommandResponse.ok("removed the override of this value")
-            : apply(
-                new ApplyConfiguration(
-                    toFile(configuration), shown.index(), removals(removedOverrides)));
-    if (response.succeeded() && !removedOverrides.isEmpty()) {
-      // Overrides are left if the text is the same, or if the leader runs an older release.
-      List<ConfigurationOverride> before = overrides();
-      read();
-      for (ConfigurationOverride left : removedOverrides) {
-        // One that was set again meanwhile has another time.
-        if (overrides().stream().noneMatch(each -> covers(left, each) && before.contains(each))) {
-          continue;
-        }
+    if (!configuration.text().equals(shown.text())) {
+      return apply(new ApplyConfiguration(toFile(configuration), shown.index(), removals(removedOverrides)));
+    }
+    if (!removedOverrides.isEmpty()) {
+      removeOverrides(removedOverrides);
+    }
+    return CommandResponse.ok("removed the override of this value");
+  }
+
+  private void removeOverrides(List<ConfigurationOverride> removed) throws IOException {
+    List<ConfigurationOverride> before = overrides();
+    read();
+    for (ConfigurationOverride override : removed) {
+      // One that was set again meanwhile has another time.
+      if (overrides().stream().anyMatch(each -> covers(override, each) && before.contains(each))) {
         send(
-            isLocation(left)
-                ? new ChangeLocation(LocationRequest.toClear(left.target()), false)
-                : new OverrideConfiguration(left.removal()));
+            isLocation(override)
+                ? new ChangeLocation(LocationRequest.toClear(override.target()), false)
+                : new OverrideConfiguration(override.removal()));
       }
     }
-    return response;
   }
 
   /** Keeps the configuration that was read as a checkpoint, and replaces it. */
@@ -248,7 +247,9 @@ public final class ClusterStore implements ConfigurationStore {
       return response;
     }
     long index = requireCommitted(response).index();
-    shown = new ShownConfiguration(index, change.file().text(), shown.overrides());
+    List<ConfigurationOverride> remaining =
+        shown.overrides().stream().filter(each -> change.removals().stream().noneMatch(each::hasSameSubject)).toList();
+    shown = new ShownConfiguration(index, change.file().text(), remaining);
     return response.withText("applied, the configuration's index is " + index + warning);
   }
 

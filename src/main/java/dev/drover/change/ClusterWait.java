@@ -140,7 +140,7 @@ public final class ClusterWait {
       if (preview == null) {
         return false;
       }
-      defeatedRequests = preview.knownDefeats().stream().filter(isOwn).toList();
+      defeatedRequests = preview.defeated().stream().filter(isOwn).toList();
       return (!preview.hasActions() || hasOnlyDefeatedStops(preview))
           && before.equals(readOutcomeIfIdle());
     } catch (IOException leaderChanges) {

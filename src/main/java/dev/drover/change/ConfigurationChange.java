@@ -114,7 +114,7 @@ public final class ConfigurationChange {
       return isChange()
           && !request.isSigning()
           && preview != null
-          && request.isAmong(preview.knownDefeats());
+          && request.isAmong(preview.defeated());
     }
 
     /** Returns whether a signer waits that the change names, or any if it names no resource. */
@@ -256,7 +256,6 @@ public final class ConfigurationChange {
           new ForecastJudge(mode, target.subjects)
               .judge(effect.result().preview(), store.findUnpredictable(target.subjects))
               .orElse(effect);
-      effect = ForecastJudge.withCaveat(effect);
     }
     if (needsPreview && verdict.succeeded()) {
       ChangedChecks checks = store.tryChangedChecks(target.configuration);

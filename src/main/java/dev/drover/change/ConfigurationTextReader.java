@@ -26,7 +26,7 @@ public final class ConfigurationTextReader {
     return name.endsWith(".xml");
   }
 
-  /** Reads a configuration and the state of its nodes. Accepts what the first release did. */
+  /** Reads a configuration and the state of its nodes. Accepts what a cluster may have stored. */
   public static ClusterState readState(
       String name, String text, boolean isCib, Consumer<InputProblem> onWarning)
       throws IOException, InputException {
@@ -50,7 +50,7 @@ public final class ConfigurationTextReader {
    * Reads a configuration.
    *
    * @param name the name of the file; one that ends with {@code .xml} is a CIB of Pacemaker
-   * @param onWarning receives the parts that have no effect, which the first release accepted
+   * @param onWarning receives the parts that have no effect, which a stored text may have
    * @throws IllegalArgumentException if the text is invalid
    */
   public static Configuration read(String name, String text, Consumer<InputProblem> onWarning) {

@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 /** Implements {@code --safe} and {@code --no-outage}, which judge the forecast of a change. */
 final class ForecastJudge {
   private static final int MAX_OUTAGES = 10;
-  private static final String CAVEAT =
-      "warning: a member runs an older release, so only the first actions were judged; later ones may stop or move other resources\nhint: upgrade every member";
 
   private final Mode mode;
 
@@ -36,35 +34,24 @@ final class ForecastJudge {
    * @param unpredictable the affected resources of which a file does not tell whether they run
    */
   Optional<CommandResponse> judge(@Nullable ChangePreview preview, List<String> unpredictable) {
-    if (preview == null) {
+    ForecastSummary forecast = preview == null ? null : preview.forecast();
+    if (preview == null || forecast == null) {
       return cannotTell(
-          "the leader runs an older release, which cannot tell what would stop or move\nhint: upgrade it first");
+          "the response has no forecast, so `%s` cannot tell what would stop or move%nhint: run `drover status` to see whether a node needs an upgrade"
+              .formatted(mode.guardOption()));
     }
-    return checkDisturbed(preview)
-        .or(() -> checkForecast(preview.forecast()))
+    return checkDisturbed(preview, forecast)
+        .or(() -> checkForecast(forecast))
         .or(() -> checkUnpredictable(unpredictable));
   }
 
-  /** Adds a warning to a preview that lacks a forecast, as one from release 0.5.0 does. */
-  static CommandResponse withCaveat(CommandResponse response) {
-    ChangePreview preview = response.result().preview();
-    if (preview == null || preview.forecast() != null) {
-      return response;
-    }
-    List<String> warnings = Stream.concat(preview.warnings().stream(), CAVEAT.lines()).toList();
-    return new ChangePreview(
-            preview.hasActions(), preview.disturbed(), warnings, preview.defeated(), null)
-        .toResponse(response.text().stripTrailing() + "\n\n" + CAVEAT);
-  }
 
-  private Optional<CommandResponse> checkDisturbed(ChangePreview preview) {
+  private Optional<CommandResponse> checkDisturbed(ChangePreview preview, ForecastSummary forecast) {
     List<String> others = others(preview.disturbed());
     if (!mode.isSafe() || others.isEmpty()) {
       return Optional.empty();
     }
-    ForecastSummary forecast = preview.forecast();
-    String alternative =
-        forecast != null && forecast.outages().isEmpty()
+    String alternative = forecast.outages().isEmpty()
             ? ", or use `--no-outage` instead to refuse only an outage"
             : "";
     return reject(
@@ -72,13 +59,7 @@ final class ForecastJudge {
         "omit `--safe` to accept that" + alternative);
   }
 
-  private Optional<CommandResponse> checkForecast(@Nullable ForecastSummary forecast) {
-    if (forecast == null) {
-      return mode.outages().isRequested()
-          ? cannotTell(
-              "a member runs an older release, which does not support `--no-outage`\nhint: upgrade it first, or read the output of `--dry-run`")
-          : Optional.empty();
-    }
+  private Optional<CommandResponse> checkForecast(ForecastSummary forecast) {
     if (forecast.uncertainty() != null) {
       return cannotTell(
           "%s, so `%s` cannot tell what would stop or move%nhint: use `--dry-run` instead to see what is known"

@@ -114,10 +114,9 @@ public record LocationChange(LocationRequest request) {
     if (request.role() != null || (node != null && configuration.findNode(node).isEmpty())) {
       return false;
     }
-    // A leader of an older release does not name the nodes.
     boolean mayClearLocation =
         locations.stream()
-            .anyMatch(each -> each.name().isEmpty() || request.clears(each.name(), each.role()));
+            .anyMatch(each -> request.clears(each.name(), each.role()));
     return !mayClearLocation
         && PacemakerMoves.findIds(configuration, request.resource(), request::clears).isEmpty();
   }

@@ -107,15 +107,10 @@ public record NodeModeChange(NodeMode nodeMode, boolean isOn, List<String> nodes
         .toList();
   }
 
-  /** Changes all nodes at once. A leader of an older release changes only the first. */
-  private CommandResponse commit(ClusterStore store, List<ConfigurationOverride> changes)
+  /** Changes all nodes at once. */
+  private static CommandResponse commit(ClusterStore store, List<ConfigurationOverride> changes)
       throws IOException {
     List<String> others = changes.stream().skip(1).map(ConfigurationOverride::target).toList();
-    CommandResponse response = store.commit(new OverrideConfiguration(changes.get(0), others));
-    if (!others.isEmpty()) {
-      store.read();
-    }
-    List<ConfigurationOverride> missing = findMissing(store, others);
-    return missing.isEmpty() ? response : commit(store, missing);
+    return store.commit(new OverrideConfiguration(changes.get(0), others));
   }
 }

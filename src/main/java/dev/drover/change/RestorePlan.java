@@ -99,7 +99,7 @@ public record RestorePlan(
             .anyMatch(override.name()::equals);
   }
 
-  /** The leader adds the marks to the version by itself, unless it runs an older release. */
+  /** Returns the changes that void the records, each with its new version and its marks. */
   private static List<ConfigurationOverride> toVoiding(
       List<EligibilityRecord> records, Configuration configuration) {
     return records.stream()

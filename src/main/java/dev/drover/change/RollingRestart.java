@@ -58,21 +58,16 @@ public final class RollingRestart {
    * Restarts the resource, or simulates that, and waits for the end.
    *
    * @param onProgress receives a line whenever the restart advances
-   * @param onWarning receives why a promotable clone cannot be restarted in this way
    * @return empty if nothing was done, because all instances have to stop together
    */
-  public Optional<Result> run(Mode mode, Consumer<String> onProgress, Consumer<String> onWarning)
+  public Optional<Result> run(Mode mode, Consumer<String> onProgress)
       throws IOException, InputException {
     ConfigurationText configuration = store.read();
     ResourceConfig root = findPromotableClone(configuration).orElse(null);
     if (root == null) {
       return Optional.empty();
     }
-    if (!isSupported()) {
-      onWarning.accept(
-          "all instances stop together: a member runs an older release, or does not allow a restart of one at a time");
-      return Optional.empty();
-    }
+    
     CommandResponse preview =
         store.request(new BeginRestart(resource, timeout, store.isForced(), true));
     if (preview.succeeded() && preview.result().preview() == null) {
@@ -100,14 +95,6 @@ public final class RollingRestart {
         .findFirst();
   }
 
-  /** An older member allows a command that it does not know only to administrators. */
-  private boolean isSupported() throws IOException {
-    CommandResponse response = store.request(new ShowRestart(0));
-    if (response.result().isUnknownCommand() || response.exitCode() == CommandResponse.REJECTED) {
-      return false;
-    }
-    return FailedCommandException.requireSuccess(response).succeeded();
-  }
 
   private CommandResponse begin() throws IOException {
     CommandResponse response =

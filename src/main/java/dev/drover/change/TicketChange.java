@@ -82,7 +82,7 @@ public final class TicketChange {
   private List<String> findWarnings() throws InputException {
     try {
       return Stream.ofNullable(store.preview(text).result().preview())
-          .flatMap(preview -> preview.knownDefeats().stream())
+          .flatMap(preview -> preview.defeated().stream())
           .filter(this::makes)
           .map(DefeatedRequest::toWarning)
           .toList();

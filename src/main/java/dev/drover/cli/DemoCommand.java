@@ -1,5 +1,7 @@
 package dev.drover.cli;
 
+import dev.drover.protocol.TypedResults;
+import dev.drover.protocol.ReportedEvent;
 import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
@@ -54,7 +56,7 @@ final class DemoCommand implements Callable<Integer> {
   private static final int CERTIFICATE_DAYS = 60;
 
   @Option(
-      names = {"--directory", "--folder"},
+      names = "--directory",
       paramLabel = "DIR",
       description =
           "A new directory for files, certificates and logs, which is kept on exit (default: a temporary directory, which is deleted).")
@@ -168,9 +170,8 @@ final class DemoCommand implements Callable<Integer> {
     }
 
     @Override
-    public String events(long afterIndex) throws IOException {
-      return FailedCommandException.requireSuccess(client.send(new ShowEvents(afterIndex, false)))
-          .text();
+    public List<ReportedEvent> events(long afterIndex) throws IOException {
+      return TypedResults.eventsIn(FailedCommandException.requireSuccess(client.send(new ShowEvents(afterIndex, true))));
     }
   }
 }

@@ -12,8 +12,8 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Prepares the commands for the help, the man pages and the completion. */
 final class HelpLayout implements IModelTransformer {
-  /** These commands also exist below {@code resource} or {@code stonith}. */
-  private static final Set<String> DUPLICATES = Set.of("drover group", "drover op", "drover fence");
+  /** Its only subcommand also exists below {@code stonith}. */
+  private static final String DUPLICATE = "drover fence";
 
   /** These changes accept {@code --force} like all others, but add nothing that it would allow. */
   private static final Pattern WITHOUT_CHECKS =
@@ -29,7 +29,7 @@ final class HelpLayout implements IModelTransformer {
       String lines = String.join("\n", command.usageMessage().footer()) + "\n";
       command.usageMessage().sectionMap().put(UsageMessageSpec.SECTION_KEY_FOOTER, help -> lines);
     }
-    if (DUPLICATES.contains(command.qualifiedName())) {
+    if (DUPLICATE.equals(command.qualifiedName())) {
       command.usageMessage().hidden(true);
     }
     if (command.parent() != null) {
@@ -47,7 +47,7 @@ final class HelpLayout implements IModelTransformer {
     return new Help(command, colors);
   }
 
-  /** If an option has several long names, all but the first are former ones or those of pcs. */
+  /** If an option has several long names, the help shows only the first. */
   private static void hideUnneeded(CommandSpec command, OptionSpec option) {
     String[] names = option.names();
     boolean forcesChange = names[0].equals("--force") && command.findOption("--safe") != null;

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 final class JsonEnvelope {
   /** These run until a signal ends them, so they have no result. */
   static final Set<String> SERVERS =
-      Set.of("daemon", "witness", "worker", "agent", "console", "demo");
+      Set.of("daemon", "worker", "agent", "console", "demo");
 
   private static final String OPTION = "--output-as";
   private static final String MIXIN = "envelope";

@@ -135,15 +135,7 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
   private RecordingList list(String member, Instant since) throws IOException {
     CommandSession session = session(member);
     CommandResponse response = session.send(new ListRecordings(member, since));
-    // An older member rejects unknown commands of anyone but an administrator.
-    if (response.result().isUnknownCommand()
-        || (response.exitCode() == CommandResponse.REJECTED
-            && session.send(new ShowConfigurationIndex()).succeeded())) {
-      return RecordingList.ofGap(
-          Gap.Kind.OLDER_RELEASE,
-          member,
-          member + " runs an older release, which records no decisions");
-    }
+    
     try {
       return decode(response, "the history of " + member, RecordingList.class);
     } catch (InputException invalid) {

@@ -22,7 +22,7 @@ final class AssignmentMark {
   }
 
   /**
-   * Whether a record is that of an assignment; never if an older release has written it. A leader
+   * Whether a record is that of an assignment; never in data of an older release. A leader
    * may repeat an assignment under a later decision, and may use its number again after a restart.
    */
   static boolean matches(OperationRecord pending, OperationAssignment assignment) {

@@ -430,7 +430,7 @@ final class OperationTracker {
         continue;
       }
       LeaderToken accepted = report.latestToken();
-      // A node of an earlier release does not report its latest token.
+      // The nodes of a scenario report no token.
       boolean isLost =
           accepted == null
               ? entry.isSuperseded || !own.token().isSameTerm(token)

@@ -194,9 +194,7 @@ final class MemberParts {
                 context,
                 replicatedState,
                 membership,
-                failureDetector.restarts(),
-                messaging.protocolVersions()),
-            member,
+                failureDetector.restarts()), member,
             peer -> member.reachabilityChanged(peer, false),
             member::fencingFailedWithoutLeader,
             member::isClosed);

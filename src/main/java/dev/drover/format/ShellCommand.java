@@ -53,7 +53,7 @@ public final class ShellCommand {
         .collect(Collectors.joining(" "));
   }
 
-  /** Returns a command as all releases spell it in JSON, because programs compare it. */
+  /** Returns a command as the manual spells it in JSON, because programs compare it. */
   public static @Nullable String forPrograms(@Nullable String command) {
     return command == null
         ? null

@@ -121,14 +121,12 @@ public sealed interface ClusterMessage {
    * @param isLogOpen whether the member has opened its log, and needs no answer
    * @param asksToJoin whether the log is empty and the member asks to join the cluster
    * @param hasFoundedCluster whether the member founded the cluster since its machine was booted
-   * @param protocolVersion the member's {@link MessageCodec#VERSION}; null from a member of version
-   *     0
-   * @param hasEntry whether the log has ever had an entry, or the member keeps a previous log; null
-   *     from a member of the first release
+   * @param protocolVersion the member's {@link MessageCodec#VERSION}; null from an unsupported member that announces none
+   * @param hasEntry whether the log has ever had an entry, or the member keeps a previous log; null if an unsupported member does not tell
    * @param changesAlone the changes by operators since the member has taken over without fencing;
    *     null unless it leads such a log
    * @param damagedEpoch the latest epoch of the logs that the member has set aside and not replaced
-   *     yet, or 1 if that is unreadable; null without such a log, and before version 6
+   *     yet, or 1 if that is unreadable; null without such a log
    */
   record LogStatus(
       String node,
@@ -207,8 +205,7 @@ public sealed interface ClusterMessage {
    *
    * @param exitCode the exit code of the operator's program
    * @param text readable text, or JSON
-   * @param data what programs need to know of the result; null if there is nothing, or if a member
-   *     of an older release sent or forwarded the response
+   * @param data what programs need to know of the result; null if there is nothing
    */
   record CommandResponse(
       @StoredName("number") long requestId,
@@ -287,8 +284,8 @@ public sealed interface ClusterMessage {
    * @param daemonId another one for each process
    * @param isExitPlanned whether the process is about to exit on purpose
    * @param isBlocked whether the member can do no work because of its disk, and must be fenced
-   * @param isShuttingDown whether no daemon follows the planned exit; false before version 6
-   * @param syncTimes null before version 6
+   * @param isShuttingDown whether no daemon follows the planned exit
+   * @param syncTimes how long its disk takes to sync; null if that is unknown
    */
   record MemberHealth(
       String daemonId,

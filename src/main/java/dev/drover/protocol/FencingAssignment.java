@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * A node that the leader wants fenced, with action, delay and timeout.
  *
  * <p>Two assignments are equal even if their levels, excluded devices or skippable delays differ,
- * because members of older releases return an assignment without them.
+ * because those say only how the same request is carried out.
  *
  * @param number unique together with {@link OperationAssignment#number}
  * @param target the name of the node
@@ -28,12 +28,11 @@ import org.jspecify.annotations.Nullable;
  * @param timeoutMs how long a device may take, in milliseconds; 0 for the default
  * @param levels the devices of each fencing level that rules chose for the node, in the order in
  *     which they are tried; null if the configuration decides
- * @param excludedDevices the devices that the assigned member must not use; null if there are none.
- *     Members of older releases ignore this.
+ * @param excludedDevices the devices that the assigned member must not use; null if there are none
  * @param skippableDelayMs the last part of the delay, which is skipped once the devices report that
- *     the node is off; null if there is none. Members of older releases wait for the whole delay.
+ *     the node is off; null if there is none
  * @param operatorRequest identifies the operator's request that this carries out; null if there is
- *     none. Members of older releases ignore this.
+ *     none
  */
 public record FencingAssignment(
     LeaderToken token,

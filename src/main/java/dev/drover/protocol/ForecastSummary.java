@@ -23,7 +23,7 @@ public record ForecastSummary(
         .result();
   }
 
-  /** Returns the summary in a response. Members up to release 0.5.0 send and forward none. */
+  /** Returns the summary in a response.  */
   public static Optional<ForecastSummary> in(CommandResponse response) {
     return Optional.ofNullable(response.result().preview()).map(ChangePreview::forecast);
   }

@@ -49,10 +49,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MessageCodec {
   /**
-   * The version of this program. Version 0 is the first release, which does not report its version.
-   * {@link Capability} says what each later version has added.
+   * The version of the protocol. {@link Capability} says what supported releases may lack.
    */
-  public static final int VERSION = 7;
+  public static final int VERSION = 8;
 
   /** The type with number 1 comes first; new types are added at the end. */
   private static final List<Class<? extends ClusterMessage>> MESSAGE_TYPES =

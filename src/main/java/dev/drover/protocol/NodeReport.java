@@ -14,13 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param daemonStartId a new id for each start of the node's daemon, which knows only those earlier
  *     operations that it has resumed
  * @param unconfirmedResults in the order of their serial numbers
- * @param machineStartId a new id for each start of the node's machine; null if unknown, or from an
- *     older node
+ * @param machineStartId a new id for each start of the node's machine; null if unknown
  * @param latestToken the latest token that the node has accepted. It rejects assignments with an
- *     earlier one from now on. Null from an older node
- * @param lastSerial the serial number of the node's latest result; null from an older node
- * @param pacemaker the state of Pacemaker on the node's machine; null from an older node
- * @param started the services that the node has started and not stopped; null from an older node
+ *     earlier one from now on. Null from the node of a scenario
+ * @param lastSerial the serial number of the node's latest result; null if unknown
+ * @param pacemaker the state of Pacemaker on the node's machine; null if unknown
+ * @param started the services that the node has started and not stopped; null if unknown
  */
 public record NodeReport(
     String node,

@@ -31,7 +31,7 @@ public sealed interface OperatorRequest {
   record Encoded(String verb, CommandArguments arguments) {}
 
   /**
-   * Encodes the request with the oldest verb that expresses it, so that older leaders know it. A
+   * Encodes the request with a verb that every supported leader knows. A
    * record without a {@link Verb} overrides this, and has a method {@code read}.
    */
   default Encoded encode() {
@@ -62,8 +62,7 @@ public sealed interface OperatorRequest {
    *     is anything
    * @param part the only part of the text to show; null for all
    * @param isXml whether to answer with the XML of {@code crm_mon}, which is always complete
-   * @param addsReadiness whether the readiness follows the problems if only they are shown; clients
-   *     of 0.2.0 parse that text
+   * @param addsReadiness whether the readiness follows the problems if only they are shown
    */
   record ShowStatus(
       boolean isJson,
@@ -121,7 +120,7 @@ public sealed interface OperatorRequest {
   /**
    * Shows whether every service can fail over, and is rejected unless that is known to be so.
    *
-   * @param examine whether the nodes run their examinations first; an older leader ignores that
+   * @param examine whether the nodes run their examinations first
    */
   @Verb(ShowReadiness.VERB)
   record ShowReadiness(boolean examine) implements OperatorRequest {
@@ -182,7 +181,7 @@ public sealed interface OperatorRequest {
   /**
    * Shows the configuration file that was applied last.
    *
-   * @param isForDisplay whether the text is only printed; clients of 0.2.0 parse it otherwise
+   * @param isForDisplay whether the text is only printed; the response is the same
    */
   @Verb(ShowConfiguration.VERB)
   record ShowConfiguration(@StoredName("display") boolean isForDisplay) implements OperatorRequest {
@@ -237,7 +236,6 @@ public sealed interface OperatorRequest {
       implements OperatorRequest {
     public static final String VERB = "config-plan";
 
-    /** A leader of the first release rejects this verb, whereas it would ignore an argument. */
     public static final String VERB_WITH_REMOVALS = "config-plan-without";
 
     public static final String FOR_ADMINISTRATORS = "for-administrators";
@@ -327,7 +325,7 @@ public sealed interface OperatorRequest {
   /**
    * Applies a configuration file if the configuration has the expected index.
    *
-   * @param removals of the overrides that end with it; leaders up to 0.3.0 ignore them
+   * @param removals of the overrides that end with it
    */
   record ApplyConfiguration(
       ConfigurationFile file, long expectedIndex, List<ConfigurationOverride> removals)
@@ -355,8 +353,7 @@ public sealed interface OperatorRequest {
   /**
    * Makes an override, or removes it if it has no value.
    *
-   * @param otherTargets get the same change, which needs the same role; leaders up to 0.3.0 ignore
-   *     them
+   * @param otherTargets get the same change, which needs the same role
    */
   record OverrideConfiguration(ConfigurationOverride override, List<String> otherTargets)
       implements OperatorRequest, Change {
@@ -425,7 +422,6 @@ public sealed interface OperatorRequest {
    * @param isSimulation whether to respond with the resulting actions, and change nothing
    */
   record ChangeLocation(LocationRequest request, boolean isSimulation) implements OperatorRequest {
-    /** Leaders before protocol version 2 reject this verb. */
     public static final String VERB = "locate";
 
     public static final String VERB_FOR_TIME = "amend-for";
@@ -768,7 +764,7 @@ public sealed interface OperatorRequest {
   record ShowAgentMetadata(String agent) implements OperatorRequest {}
 
   /**
-   * A change that the leader rejects if its forecast is outdated. Leaders up to 0.5.0 ignore that.
+   * A change that the leader rejects if its forecast is outdated. 
    *
    * @param basis from the {@link ForecastSummary}
    */
@@ -851,14 +847,8 @@ public sealed interface OperatorRequest {
     }
   }
 
-  /**
-   * Asks whether all members understand policies. A leader that does not know this command does
-   * not.
-   */
-  @Verb("policy-support")
-  record CheckPolicySupport() implements OperatorRequest {}
 
-  /** Explains why a resource or node is as it is. A leader of 0.4.0 has no brief text. */
+  /** Explains why a resource or node is as it is.  */
   record ExplainSubject(String subject, ReportForm form) implements OperatorRequest {
     public static final String VERB = "why";
 

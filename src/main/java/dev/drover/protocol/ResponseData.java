@@ -1,5 +1,7 @@
 package dev.drover.protocol;
 
+import dev.drover.model.status.Autostarts;
+import java.util.Map;
 import dev.drover.format.report.ChangeSummary;
 import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.model.StoredName;
@@ -19,8 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a response that programs read; the text of a response is for people. It contains no
- * secrets.
+ * The part of a response that programs read; the text of a response is for people. Operators receive it unmasked, so it contains no secrets, except in the texts of events.
  *
  * @param configuration describes the configuration that the text shows
  * @param preview what a change would cause; null if that is unknown
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the nodes of the cluster, which clients follow; null if site files list them
  * @param release the version of the daemon that reports its condition
  * @param disabledUnit the unit of that daemon, if systemd would not start it at boot
+ * @param events the requested events, the oldest first
+ * @param valuesByNode the values of an attribute, for the checks of a node
+ * @param autostarts what a machine starts without the cluster
  */
 public record ResponseData(
     @Nullable ConfigurationState configuration,
@@ -37,25 +41,45 @@ public record ResponseData(
     @StoredName("unknownCommand") boolean isUnknownCommand,
     @Nullable NodeList nodes,
     @Nullable String release,
-    @Nullable String disabledUnit) {
+    @Nullable String disabledUnit,
+    @Nullable List<ReportedEvent> events,
+    @Nullable Map<String, String> valuesByNode,
+    @Nullable Autostarts autostarts) {
 
-  /** Creates the data of a response that describes no daemon. */
+  /** Creates the data of a response that is about the configuration or the nodes. */
   public ResponseData(
       @Nullable ConfigurationState configuration,
       @Nullable ChangePreview preview,
       @Nullable CommittedChange change,
       boolean isUnknownCommand,
       @Nullable NodeList nodes) {
-    this(configuration, preview, change, isUnknownCommand, nodes, null, null);
+    this(configuration, preview, change, isUnknownCommand, nodes, null, null, null, null, null);
+  }
+
+  /** Creates the data with which a daemon reports its condition. */
+  public static ResponseData ofDaemon(@Nullable String release, @Nullable String disabledUnit) {
+    return new ResponseData(null, null, null, false, null, release, disabledUnit, null, null, null);
+  }
+
+  public static ResponseData ofEvents(List<ReportedEvent> events) {
+    return new ResponseData(null, null, null, false, null, null, null, events, null, null);
+  }
+
+  public static ResponseData ofValuesByNode(Map<String, String> values) {
+    return new ResponseData(null, null, null, false, null, null, null, null, values, null);
+  }
+
+  static ResponseData ofAutostarts(Autostarts autostarts) {
+    return new ResponseData(null, null, null, false, null, null, null, null, null, autostarts);
   }
 
   /** Returns the data with a list of nodes. */
   public ResponseData withNodes(NodeList list) {
     return new ResponseData(
-        configuration, preview, change, isUnknownCommand, list, release, disabledUnit);
+        configuration, preview, change, isUnknownCommand, list, release, disabledUnit, events, valuesByNode, autostarts);
   }
 
-  /** Says only that the leader has understood all arguments of this release. */
+  /** The data of a response that has none. */
   public static final ResponseData EMPTY = new ResponseData(null, null, null, false, null);
 
   public static final ResponseData UNKNOWN_COMMAND = new ResponseData(null, null, null, true, null);
@@ -83,27 +107,20 @@ public record ResponseData(
    *     would be fenced
    * @param warnings for people
    * @param defeated the overdue handovers, and the requests that the change makes and a hold
-   *     prevents; without a change, all such requests. A leader of release 0.5.0 omits them
-   * @param forecast null if the leader has judged only its next decision
+   *     prevents; without a change, all such requests
+   * @param forecast null unless the response is the forecast of a change
    */
   public record ChangePreview(
       boolean hasActions,
       List<String> disturbed,
       List<String> warnings,
-      @Nullable List<DefeatedRequest> defeated,
+      List<DefeatedRequest> defeated,
       @Nullable ForecastSummary forecast) {
-    public ChangePreview {
-      defeated = Objects.requireNonNullElse(defeated, List.of());
-    }
 
     public ChangePreview(boolean hasActions, List<String> disturbed, List<String> warnings) {
       this(hasActions, disturbed, warnings, List.of(), null);
     }
 
-    /** Returns the requests that are known to be defeated. */
-    public List<DefeatedRequest> knownDefeats() {
-      return Objects.requireNonNull(defeated);
-    }
 
     /** Returns the preview of a decision, with further warnings. */
     public static ChangePreview of(Decision decision, List<String> otherWarnings) {

@@ -39,7 +39,7 @@ public record SwitchoverId(String resource, String node, long endsAt) {
         .toList();
   }
 
-  /** Returns the overrides of this switchover, also if an older member has dropped their mark. */
+  /** Returns the overrides of this switchover, also those that are stored without its mark. */
   public List<ConfigurationOverride> selectOverrides(List<ConfigurationOverride> overrides) {
     return overrides.stream()
         .filter(

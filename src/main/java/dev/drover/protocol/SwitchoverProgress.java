@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text the same for people, with the cause of a failure
  * @param phase null until the service has arrived or failed, and if this leader has not ended the
- *     switchover itself. Release 0.5.0 neither sends nor reads it.
+ *     switchover itself. 
  */
 public record SwitchoverProgress(Stage stage, String text, @Nullable Phase phase) {
-  /** The stages of a switchover. A client of release 0.5.0 could not read a further one. */
+  /** The stages of a switchover. A command of the last release could not read a further one. */
   public enum Stage {
     MOVING,
     /** The role has moved, but the agent's promotion scores would still move it back. */

@@ -33,7 +33,6 @@ public record RecordingList(
     /** The reasons for a gap. */
     public enum Kind {
       NO_ANSWER,
-      OLDER_RELEASE,
       /** The member's site file turns recording off. */
       DISABLED,
       /** The member could not save decisions, or not in time. */

@@ -10,8 +10,6 @@ import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.InstanceName;
-import dev.drover.rules.compiler.FormerNameFormatter;
-import dev.drover.scheduler.explanation.reason.FormerWording;
 import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.ServiceNames;
@@ -157,9 +155,7 @@ public final class DecisionReasons {
 
   /** Returns whether a reason for the subject contains the words, in upper or lower case. */
   boolean containReason(String subject, String words) {
-    FormerNameFormatter former = new FormerNameFormatter();
-    Stream<String> reasons = reasonsFor(subject).stream().flatMap(former::inAllForms);
-    return anyContains(reasons, words)
+    return anyContains(reasonsFor(subject).stream(), words)
         || anyContains(sentencesFor(subject), words)
         || anyContains(timelineReasonsFor(subject), words);
   }
@@ -187,11 +183,10 @@ public final class DecisionReasons {
             });
   }
 
-  /** Returns whether a reason contains the words, also in the wording of an earlier release. */
+  /** Returns whether a reason contains the words, in upper or lower case. */
   public static boolean anyContains(Stream<String> reasons, String words) {
     String wanted = words.toLowerCase(Locale.ROOT);
     return reasons
-        .flatMap(FormerWording::variants)
         .anyMatch(reason -> reason.toLowerCase(Locale.ROOT).contains(wanted));
   }
 }

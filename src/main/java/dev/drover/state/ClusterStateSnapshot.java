@@ -162,8 +162,7 @@ public record ClusterStateSnapshot(
    *
    * @param index of the log entry that contains the event; several events may share it
    * @param time in milliseconds since 1970
-   * @param problem whether an operator should look at it; null if a member of an older release
-   *     recorded the event
+   * @param problem whether an operator should look at it; null in data of an older release
    * @param change what a command has changed; null for other events
    * @param repetition the events that this one stands for; null among the latest events
    * @param author who has sent the command; null for other events, and those of older releases

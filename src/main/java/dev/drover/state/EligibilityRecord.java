@@ -13,8 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records on which nodes a primitive must not be promoted. The record consists of overrides, so
- * that members of older releases replicate it: a mark is a node attribute, and the version is
+ * Records on which nodes a primitive must not be promoted. The record consists of overrides: a mark is a node attribute, and the version is
  * stored like a cluster option that no rule reads.
  *
  * @param version {@link #NO_VERSION} if there is no record; marks bind even then

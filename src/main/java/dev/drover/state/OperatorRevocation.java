@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Records that the present certificates of an operator are not accepted any more. It is stored like
- * a cluster option that no rule reads, so that members of older releases replicate it, too.
+ * a cluster option that no rule reads.
  */
 public final class OperatorRevocation {
   private static final String PREFIX = "#revoked-operator-";

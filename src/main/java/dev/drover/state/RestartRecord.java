@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds what any leader needs to continue the rolling restart of a promotable clone. One override
- * carries it. That override names no node, so it replaces no move or ban of an operator, and has no
- * effect under a leader of release 0.6.0.
+ * carries it. That override names no node, so it replaces no move or ban of an operator.
  *
  * @param hosts the nodes of the instances in the order of their restarts; the last one is promoted
  * @param candidates the unpromoted hosts that could have been promoted before the restart

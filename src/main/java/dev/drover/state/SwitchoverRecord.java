@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param arrived whether the service is only watched, so that its move has no effect any more
  * @param failure why the service returns; null unless it does
  * @param answering the addresses at which other nodes had an answer just before the move; null if
- *     there were none. Members of release 0.6.0 and earlier ignore them.
+ *     there were none. Data of release 0.6.0 and earlier lacks them.
  */
 public record SwitchoverRecord(
     String source,

@@ -150,16 +150,6 @@ class ChangeEffectTest {
         .contains("does not settle");
   }
 
-  @Test
-  void previewOfAnOlderLeaderSufficesOnlyForSafe() {
-    ChangePreview older = new ChangePreview(true, List.of(), List.of());
-    var safe = new ConfigurationChange.Mode(false, true, true);
-    var noOutage =
-        new ConfigurationChange.Mode(
-            false, false, true, new OutageLimit(OutageLimit.Source.OPTION, Set.of()));
-    assertThat(new ForecastJudge(safe, Set.of()).judge(older, List.of())).isEmpty();
-    assertThat(new ForecastJudge(noOutage, Set.of()).judge(older, List.of())).isPresent();
-  }
 
   @Test
   void forecastDoesNotRelyOnAPendingFencing() throws InputException {

@@ -55,27 +55,24 @@ class DroverTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'', stonith, '  (group|op|fence|agent) '",
+    "'', stonith, '  (fence|agent) '",
     "agent, drover worker, Exit codes",
     "resource, Groups and clones:, Commands:",
     "resource create, --force, --simulate",
     "node standby, --dry-run, --force",
-    "cluster init, --worker, --agent|--output=",
-    "cluster node remove, --force, '\\[DIR]'",
-    "fence confirm, --accept-data-loss, --lose",
-    "policy apply, --skip-offline, --skip-missing|--shipped"
+    "cluster node remove, --force, '\\[DIR]'"
   })
-  void helpOmitsFormerNamesAndRepetitions(String command, String shown, String hidden) {
+  void helpOmitsOtherNamesAndRepetitions(String command, String shown, String hidden) {
     assertEquals(0, run((command + " --help").strip().split(" ")));
     assertThat(out.toString()).contains(shown).doesNotContainPattern(hidden);
   }
 
   @Test
-  void formerAndPresentFormsBothWork() {
+  void directoryIsAnOptionOrTheLastArgument() {
     String shop = " " + temp.resolve("shop");
     for (String command :
         List.of(
-            "cluster init --cluster shop --member a=192.0.2.1 --agent b=192.0.2.2 --worker c=192.0.2.3 --output",
+            "cluster init --cluster shop --member a=192.0.2.1 --worker b=192.0.2.2 --worker c=192.0.2.3 --output-dir",
             "cluster renew --node b",
             "cluster renew --node c --directory",
             "cluster operator add ann --role read",

@@ -97,7 +97,7 @@ class LostOperationTest {
   }
 
   @Test
-  void supersededStartIsNotSentToAnOlderNodeEither() {
+  void supersededStartIsNotSentToANodeWithoutATokenEither() {
     moveToOtherNode();
 
     report("a-1", null);
@@ -150,7 +150,7 @@ class LostOperationTest {
   }
 
   @Test
-  void operationOfAnEarlierLeaderIsNotSentToAnOlderNode() {
+  void operationOfAnEarlierLeaderIsNotSentToANodeWithoutAToken() {
     OperationAssignment earlier = start.withToken(new LeaderToken(1, 0, 7));
     fixture.controller.nodeReported(
         new NodeReport(

@@ -156,18 +156,18 @@ class MaintainerScriptsTest {
 
   @ParameterizedTest
   @CsvSource({"debian/postrm, upgrade", "rpm/postun, 1"})
-  void startGuardsOutlastAnUpgradeButNoDowngrade(String script, String argument) throws Exception {
+  void startGuardsOutlastAnUpgrade(String script, String argument) throws Exception {
     createGuard();
-    Path unit = root.resolve("usr/lib/systemd/system/drover.service");
-    Files.createDirectories(unit.getParent());
 
-    Files.copy(Path.of("packaging/drover.service"), unit);
     run(script, argument);
+
     assertThat(exists(GUARD)).isTrue();
+  }
 
-    Files.writeString(unit, "[Unit]\nDescription=Drover cluster manager\n");
-    run(script, argument);
-    assertThat(exists(GUARD)).isFalse();
+  /** During an upgrade, the scripts of release 0.7.0 remove the guards unless they find it. */
+  @Test
+  void unitDeclaresTheStartGuards() throws IOException {
+    assertThat(Files.readAllLines(Path.of("packaging/drover.service"))).contains("X-DroverStartGuards=yes");
   }
 
   private void createGuard() throws IOException {

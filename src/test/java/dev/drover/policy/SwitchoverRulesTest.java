@@ -55,7 +55,6 @@ class SwitchoverRulesTest {
         yields("stopUnconfirmed", Kind.VETO),
         yields("intervention", Kind.VETO),
         yields("haltedChain", Kind.REFUSAL),
-        yields("olderMember", Kind.REFUSAL),
         yields("thirdNode", Kind.REFUSAL),
         yields("unprotected", Kind.REFUSAL),
         yields("crashed obstacle scoresPending unprotected", Kind.REFUSAL),
@@ -136,7 +135,7 @@ class SwitchoverRulesTest {
       session.insertAll(
           List.of(
               new ObservedReturn(
-                  given.text("haltedChain"), given.text("olderMember"), given.text("thirdNode"))));
+                  given.text("haltedChain"), "", given.text("thirdNode"))));
     }
     if (given.has("silent")) {
       session.insertAll(

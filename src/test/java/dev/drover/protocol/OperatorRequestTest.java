@@ -13,7 +13,6 @@ import dev.drover.protocol.OperatorRequest.ApplyRules;
 import dev.drover.protocol.OperatorRequest.CancelNodeChange;
 import dev.drover.protocol.OperatorRequest.ChangeLocation;
 import dev.drover.protocol.OperatorRequest.ChangeNodes;
-import dev.drover.protocol.OperatorRequest.CheckPolicySupport;
 import dev.drover.protocol.OperatorRequest.CleanUpResource;
 import dev.drover.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.protocol.OperatorRequest.ConfirmConfigurationIndex;
@@ -119,7 +118,6 @@ class OperatorRequestTest {
           entry("ticket-set {state=granted, ticket=t}", new SetTicket("t", "granted")),
           entry("policy-apply {expected=3}", new ApplyRules(Map.of(), 3, false)),
           entry("policy-plan {}", new PreviewRules(Map.of(), false)),
-          entry("policy-support {}", new CheckPolicySupport()),
           entry("why {subject=web}", new ExplainSubject("web", ReportForm.TEXT)),
           entry(
               "recording-list {member=a, since=5}",

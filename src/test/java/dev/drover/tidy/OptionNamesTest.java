@@ -50,7 +50,7 @@ class OptionNamesTest {
           "change/edit/",
           "cli/configuration/",
           // options that older members cannot read from a cluster file
-          "daemon/command/check/ClusterFileCompatibilityCheck.java",
+          "daemon/command/check/ClusterFileCheck.java",
           // which settings operators with fewer rights may change
           "change/OperatingSettings.java",
           "daemon/command/routing/CommandPermissions.java",

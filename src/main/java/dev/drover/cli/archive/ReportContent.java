@@ -1,5 +1,6 @@
 package dev.drover.cli.archive;
 
+import dev.drover.protocol.TypedResults;
 import dev.drover.change.FailedCommandException;
 import dev.drover.change.ShownConfiguration;
 import dev.drover.client.ClusterAccess;
@@ -146,20 +147,11 @@ final class ReportContent {
   }
 
   private String events(CommandSession session) throws IOException {
-    return send(session, new ShowEvents(0, false))
-        .lines()
-        .filter(this::isRecent)
+    var response = FailedCommandException.requireSuccess(session.send(new ShowEvents(0, true)));
+    return TypedResults.eventsIn(response).stream()
+        .filter(event -> !Instant.ofEpochMilli(event.time()).isBefore(start))
+        .map(event -> event.index() + " " + Instant.ofEpochMilli(event.time()) + " " + event.text())
         .collect(Collectors.joining("\n", "", "\n"));
-  }
-
-  /** Returns whether an event, which begins with its index and time, is to be reported. */
-  private boolean isRecent(String event) {
-    String[] words = event.split(" ", 3);
-    try {
-      return words.length < 2 || !Instant.parse(words[1]).isBefore(start);
-    } catch (DateTimeException continuedLine) {
-      return true;
-    }
   }
 
   private static String send(CommandSession session, OperatorRequest request) throws IOException {

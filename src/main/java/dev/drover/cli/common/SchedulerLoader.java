@@ -118,7 +118,7 @@ public final class SchedulerLoader {
             .anyMatch(
                 arg ->
                     arg.startsWith("--rules")
-                        || Set.of("--coverage", "--watch", "--steps", "--sentences").contains(arg));
+                        || Set.of("--coverage", "--watch", "--steps").contains(arg));
     if (simulates && !usesOtherRules) {
       RuleClassPreloader.start();
       preloadedRules = startLoading(DefaultScheduler.installationFolder().resolve("rules"));

@@ -1,5 +1,10 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.model.config.Secrets;
+import dev.drover.format.yaml.ProblemCollector;
+import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.format.yaml.YamlNodes;
+import dev.drover.format.yaml.YamlNode;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.ConfigurationChange;
 import dev.drover.cli.common.CommandSender;
@@ -116,12 +121,21 @@ public final class AttributeCommand extends CommandWithSubcommands {
       // The list of overrides has no values, because they may be secret.
       if (value != null
           && store.overrides().stream().anyMatch(override::hasSameSubject)
-          && store.send(new ShowAttributes(node)).lines().anyMatch((name + "=" + value)::equals)) {
+          && !value.equals(Secrets.MASK) && value.equals(findPermanentValue(store, node, name))) {
         store.requireCurrent();
         return sender.print(ConfigurationChange.UNCHANGED);
       }
       return sender.print(
           ClusterStore.describeChange(store.request(new OverrideConfiguration(override))));
     }
+  }
+
+  /** Returns the value that the cluster has, or a mask if that is secret. */
+  private static @Nullable String findPermanentValue(ClusterStore store, String node, String name)
+      throws IOException, InputException {
+    YamlNode attributes =
+        YamlTreeReader.parse(store.send(new ListAttributes(node)), new ProblemCollector("the attributes"));
+    YamlNode permanent = YamlNodes.get(YamlNodes.asMap(attributes), "permanent");
+    return YamlNodes.getText(YamlNodes.asMap(permanent), name);
   }
 }

@@ -299,7 +299,7 @@ public final class ChangeOptions {
     try (ClusterStore store = source.openCluster(isForced)) {
       Result rolled =
           new RollingRestart(store, resource, timeout)
-              .run(mode(true), this::printProgress, this::printWarning)
+              .run(mode(true), this::printProgress)
               .orElse(null);
       return rolled == null
           ? new ResourceRestart(resource).run(store, mode(true), timeout, printer())
@@ -314,8 +314,4 @@ public final class ChangeOptions {
     }
   }
 
-  private void printWarning(String text) {
-    Diagnostics.warning(spec.commandLine().getErr(), text);
-    spec.commandLine().getErr().flush();
-  }
 }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Implements {@code drover op} and {@code drover resource op}, which change operations. */
+/** Implements {@code drover resource op}, which changes operations. */
 @Command(name = "op", description = "Manage operations of resources, and their defaults.")
 public final class OperationCommand extends CommandWithSubcommands {
 

@@ -91,7 +91,7 @@ public final class SwitchoverCommand implements Callable<Integer> {
         if (end.phase() == null) {
           Diagnostics.warning(
               err,
-              "the service may not have been watched: the leader runs an older release or has changed, or another command has ended the switchover");
+              "the service may not have been watched: the leader has changed, or another command has ended the switchover");
           err.flush();
         }
         return printer.waitAndPrint(

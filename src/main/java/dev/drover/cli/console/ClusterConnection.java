@@ -28,14 +28,18 @@ final class ClusterConnection implements StatusWatcher.Cluster, AutoCloseable {
    * @throws IOException if there is none, or if the cluster rejects the query
    */
   String query(OperatorRequest request) throws IOException {
-    CommandResponse response = session.send(request);
-    return FailedCommandException.requireSuccess(response).text();
+    return send(request).text();
+  }
+
+  /** Returns the whole response to a query, with the same exceptions. */
+  CommandResponse send(OperatorRequest request) throws IOException {
+    return FailedCommandException.requireSuccess(session.send(request));
   }
 
   @Override
-  public String query(OperatorRequest request, Duration timeout)
+  public CommandResponse send(OperatorRequest request, Duration timeout)
       throws IOException, TimeoutException {
-    FutureTask<String> response = new FutureTask<>(() -> query(request));
+    FutureTask<CommandResponse> response = new FutureTask<>(() -> send(request));
     DaemonThreads.start("console-query", response);
     try {
       return Await.response(response, timeout);

@@ -31,7 +31,7 @@ final class ClusterDetails {
   }
 
   Response showEvents(Parameters unused) throws IOException {
-    var events = ReceivedEvent.parseAll(connection.query(new ShowEvents(0, true)));
+    var events = ReceivedEvent.allIn(connection.send(new ShowEvents(0, true)));
     return Route.json(events.stream().map(ReceivedEvent::toJson).collect(joining(",", "[", "]")));
   }
 

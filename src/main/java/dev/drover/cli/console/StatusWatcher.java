@@ -1,5 +1,8 @@
 package dev.drover.cli.console;
 
+import dev.drover.protocol.TypedResults;
+import dev.drover.protocol.ReportedEvent;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.format.DurationFormat;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
@@ -39,7 +42,8 @@ final class StatusWatcher {
 
   /** Port: sends queries to the cluster. */
   interface Cluster {
-    String query(OperatorRequest request, Duration timeout) throws IOException, TimeoutException;
+    /** Returns the response to a query, which has succeeded. */
+ CommandResponse send(OperatorRequest request, Duration timeout) throws IOException, TimeoutException;
 
     /** Connects again, and thereby to a member that still answers. */
     void reconnect() throws IOException;
@@ -117,13 +121,12 @@ final class StatusWatcher {
 
   private boolean hasNoNewEvents() {
     try {
-      List<String> events =
-          cluster.query(new ShowEvents(lastEventIndex, false), EVENTS_TIMEOUT).lines().toList();
+      List<ReportedEvent> events = TypedResults.eventsIn(cluster.send(new ShowEvents(lastEventIndex, true), EVENTS_TIMEOUT));
       if (!events.isEmpty()) {
-        lastEventIndex = Long.parseLong(events.get(events.size() - 1).split(" ", 2)[0]);
+        lastEventIndex = events.get(events.size() - 1).index();
       }
       return events.isEmpty();
-    } catch (IOException | TimeoutException | NumberFormatException unknown) {
+    } catch (IOException | TimeoutException  unknown) {
       // Events need a leader, but every member can show a status.
       return false;
     }
@@ -132,7 +135,7 @@ final class StatusWatcher {
   private String readStatus() throws IOException {
     Instant start = clock.instant();
     try {
-      String json = cluster.query(ShowStatus.full(true), timeout);
+      String json = cluster.send(ShowStatus.full(true), timeout).text();
       Duration time = Duration.between(start, clock.instant());
       endOfPause =
           time.compareTo(MAX_CHEAP_TIME) <= 0

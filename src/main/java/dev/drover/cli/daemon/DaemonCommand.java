@@ -25,7 +25,6 @@ import picocli.CommandLine.Option;
 /** Implements {@code drover daemon}, which runs a member or a witness. */
 @Command(
     name = "daemon",
-    aliases = "witness",
     description = {
       "Run the daemon of a member or a witness.",
       "The site file sets the role. A member runs resources, keeps a copy of the cluster state, and decides while it is the leader. A witness only votes. On SIGTERM a member moves its resources to other nodes, and then exits. If systemd restarts it, its resources keep running."

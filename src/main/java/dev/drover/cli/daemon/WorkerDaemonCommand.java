@@ -22,6 +22,7 @@ import picocli.CommandLine.Option;
 /** Implements {@code drover worker}, which runs a worker node. */
 @Command(
     name = "worker",
+    // The units that release 0.7.0 has written use this name.
     aliases = "agent",
     description = {
       "Run a worker node, which runs resources and has no vote.",

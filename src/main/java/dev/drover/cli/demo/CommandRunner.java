@@ -1,5 +1,6 @@
 package dev.drover.cli.demo;
 
+import dev.drover.protocol.ReportedEvent;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -22,7 +23,7 @@ public interface CommandRunner {
    * @param afterIndex the index of the last known event; 0 for all events
    * @throws IOException if no member answers or no member leads
    */
-  String events(long afterIndex) throws IOException;
+  List<ReportedEvent> events(long afterIndex) throws IOException;
 
   /** Starts the web console unless it runs already, and returns its address. */
   String startConsole() throws IOException;

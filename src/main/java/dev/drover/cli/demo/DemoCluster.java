@@ -1,5 +1,6 @@
 package dev.drover.cli.demo;
 
+import dev.drover.protocol.ReportedEvent;
 import dev.drover.change.Polling;
 import dev.drover.cli.demo.DemoMachines.DummyServiceKiller;
 import dev.drover.executor.process.LocalProgramRunner;
@@ -160,7 +161,6 @@ public final class DemoCluster implements AutoCloseable {
         "unstandby", MEMBERS, node -> prompt.forwardToCluster(List.of("node", "unstandby", node)));
     prompt.addCommand("break-fencing", unused -> setFencingWorks(false));
     prompt.addCommand("fix-fencing", unused -> setFencingWorks(true));
-    prompt.addCommand("mend-fencing", unused -> setFencingWorks(true)); // the former name
     prompt.addCommand(
         "console",
         unused ->
@@ -240,17 +240,16 @@ public final class DemoCluster implements AutoCloseable {
 
     private void printNewEvents() {
       try {
-        commandRunner.events(lastIndex).lines().forEach(this::printEvent);
+        commandRunner.events(lastIndex).forEach(this::printEvent);
       } catch (IOException noLeader) {
         // the next leader returns all events since the last one
       }
     }
 
-    private void printEvent(String line) {
-      String[] parts = line.split(" ", 3);
-      lastIndex = Long.parseLong(parts[0]);
-      if (isShown(parts[2])) {
-        terminal.print("  " + TIME_FORMAT.format(Instant.parse(parts[1])) + "  " + parts[2]);
+    private void printEvent(ReportedEvent event) {
+      lastIndex = event.index();
+      if (isShown(event.text())) {
+        terminal.print("  " + TIME_FORMAT.format(Instant.ofEpochMilli(event.time())) + "  " + event.text());
       }
     }
 

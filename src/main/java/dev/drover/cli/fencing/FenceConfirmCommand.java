@@ -28,7 +28,7 @@ final class FenceConfirmCommand implements Callable<Integer> {
   private boolean isConfirmed;
 
   @Option(
-      names = {"--accept-data-loss", "--lose-what-only-it-knows"},
+      names = "--accept-data-loss",
       description =
           "Only for a cluster of two members: let the other member continue, even if this node may have been the leader without it. Changes that only this node knows are lost, including where resources ran.")
   private boolean acceptsDataLoss;

@@ -66,7 +66,7 @@ final class BackCommand implements Callable<Integer> {
   @Mixin private SiteOption site = new SiteOption();
 
   @Option(
-      names = {"--output-dir", "--output"},
+      names = "--output-dir",
       paramLabel = "DIR",
       required = true,
       description = "The directory to create. It must not exist yet.")

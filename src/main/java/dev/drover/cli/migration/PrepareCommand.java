@@ -66,7 +66,7 @@ final class PrepareCommand implements Callable<Integer> {
   private Path corosyncFile = Path.of("");
 
   @Option(
-      names = {"--output-dir", "--output"},
+      names = "--output-dir",
       paramLabel = "DIR",
       description =
           "The directory to create (default: the name of the cluster). It must not exist yet.")

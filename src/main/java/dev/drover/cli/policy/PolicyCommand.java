@@ -55,7 +55,7 @@ public final class PolicyCommand extends CommandWithSubcommands {
   int apply(
       @Mixin SiteOption site,
       @Option(
-              names = {"--built-in", "--shipped"},
+              names = "--built-in",
               description = "Restore the built-in rules.")
           boolean shipped,
       @Option(names = "--if-changed", description = "Do nothing if the cluster has these rules.")

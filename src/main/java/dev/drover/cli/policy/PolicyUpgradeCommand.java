@@ -52,7 +52,7 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
   @Mixin private RulesDeployment deployment = new RulesDeployment();
 
   @Option(
-      names = {"--output-dir", "--to"},
+      names = "--output-dir",
       paramLabel = "NEW",
       description =
           "The directory to create for the policy (default: DIR-policy, or "

@@ -25,7 +25,7 @@ final class RulesDeployment {
   private static final long ANY_INDEX = -1;
 
   @Option(
-      names = {"--skip-offline", "--skip-missing"},
+      names = "--skip-offline",
       description =
           "Continue without unreachable members. A member that rejects the rules later keeps its current rules.")
   private boolean skipsMissing;

@@ -92,7 +92,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
     private List<String> witnesses = List.of();
 
     @Option(
-        names = {"--worker", "--agent"},
+        names = "--worker",
         paramLabel = "NAME=HOST",
         description = "A worker node, which runs resources and has no vote.")
     private List<String> workers = List.of();
@@ -129,7 +129,8 @@ public final class ClusterCommand extends CommandWithSubcommands {
     @Mixin private DaysOption days = new DaysOption();
 
     @Option(
-        names = {"--output-dir", "--output"},
+        // The Ansible role of release 0.7.0 uses the second name.
+ names = {"--output-dir", "--output"},
         paramLabel = "DIR",
         description =
             "The directory to create (default: the name of the cluster). It must not exist yet.")

@@ -15,7 +15,7 @@ final class DirectoryOption {
           "The directory that `drover cluster init` created. It is required to issue certificates, and follows changes of nodes.")
   private @Nullable Path named;
 
-  /** The form of earlier releases. */
+  /** The Ansible role and the Prometheus alerts of release 0.7.0 use this form. */
   @Parameters(index = "+", arity = "0..1", paramLabel = "DIR", hidden = true)
   private @Nullable Path positional;
 

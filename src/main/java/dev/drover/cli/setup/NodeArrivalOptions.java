@@ -30,7 +30,7 @@ final class NodeArrivalOptions {
   private boolean isWitness;
 
   @Option(
-      names = {"--worker", "--agent"},
+      names = "--worker",
       description = "The node is a worker node, which runs resources and has no vote.")
   private boolean isWorker;
 

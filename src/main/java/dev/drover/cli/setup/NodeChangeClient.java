@@ -76,7 +76,7 @@ final class NodeChangeClient implements AutoCloseable {
     NodeList list = response.result().nodes();
     if (list == null) {
       throw new FailedCommandException(
-          "a member runs an older release that cannot change nodes\nhint: upgrade all nodes first");
+          "the leader's response does not list the nodes\nhint: see `drover cluster node list`");
     }
     // A leader that was just deposed may know less than the previous response.
     if (list.version() >= nodes.version()) {

@@ -101,7 +101,7 @@ final class NodeInstaller {
   private static final String UNIT_FOLDER = "/etc/systemd/system/drover.service.d";
 
   private static final String RUN_AS_WORKER =
-      "mkdir -p %1$s && printf '[Service]\\nExecStart=\\nExecStart=/usr/bin/drover agent --site %2$s/site.yaml --stop-within 1200\\n' >%1$s/agent.conf"
+      "mkdir -p %1$s && printf '[Service]\\nExecStart=\\nExecStart=/usr/bin/drover worker --site %2$s/site.yaml --stop-within 1200\\n' >%1$s/agent.conf"
           .formatted(UNIT_FOLDER, ClusterCommand.INSTALLATION_FOLDER);
 
   /** The Ansible role writes the second file for a worker node. */

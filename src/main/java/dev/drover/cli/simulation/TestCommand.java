@@ -102,7 +102,7 @@ public final class TestCommand implements Callable<Integer> {
   private int minCoverage;
 
   @Option(
-      names = {"--steps", "--sentences"},
+      names = "--steps",
       description = "List the available Gherkin steps, and run nothing.")
   private boolean listSentences;
 

@@ -1,5 +1,8 @@
 package dev.drover.cli.status;
 
+import dev.drover.protocol.TypedResults;
+import dev.drover.protocol.ReportedEvent;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.cli.common.HistoryReport;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.recording.Recurrences;
@@ -60,27 +63,13 @@ public record EventSelection(Instant since, List<String> names, boolean onlyProb
     /** A name may contain points and hyphens, but does not end with them. */
     private static final String NAME_CHARACTER = "[\\p{L}\\p{N}_]";
 
-    private static final Pattern LINE =
-        Pattern.compile("(\\d{1,18}) (\\S+) (?:([-!])(\\S*) )?(.*)");
-
-    /** Reads events. A leader of the first release may send an event with several lines. */
-    public static List<ReceivedEvent> parseAll(String lines) {
-      return lines
-          .lines()
-          .map(LINE::matcher)
-          .filter(Matcher::matches)
-          .map(ReceivedEvent::parse)
-          .toList();
+    /** Returns the events in a successful response. */
+    public static List<ReceivedEvent> allIn(CommandResponse response) {
+      return TypedResults.eventsIn(response).stream().map(ReceivedEvent::of).toList();
     }
 
-    /** Reads a line. A leader of the first release does not mark problems. */
-    private static ReceivedEvent parse(Matcher line) {
-      return new ReceivedEvent(
-          Long.parseLong(line.group(1)),
-          Instant.parse(line.group(2)),
-          !"-".equals(line.group(3)),
-          line.group(5),
-          Objects.requireNonNullElse(line.group(4), ""));
+    private static ReceivedEvent of(ReportedEvent event) {
+      return new ReceivedEvent(event.index(), Instant.ofEpochMilli(event.time()), event.isProblem(), event.text(), event.author());
     }
 
     private boolean names(String name) {

@@ -99,8 +99,8 @@ public final class EventsCommand implements Callable<Integer> {
         if (!response.succeeded() && !isRetried) {
           return sender.print(response);
         }
-        if (response.exitCode() == ExitCode.OK.number() && !response.text().isEmpty()) {
-          List<ReceivedEvent> events = ReceivedEvent.parseAll(response.text());
+        if (response.succeeded()) {
+          List<ReceivedEvent> events = ReceivedEvent.allIn(response);
           List<ReceivedEvent> selected = events.stream().filter(selection::includes).toList();
           if (output.isJson() && !selected.isEmpty()) {
             readNames(session);

@@ -235,7 +235,7 @@ public final class ClaimRecorder {
     }
   }
 
-  /** Replaces the claims of each node that a leader of an older release has changed since. */
+  /** Replaces the claims of each node that has changed since in data of an older release. */
   public static void adopt(StatusDraft status, ClusterState state) {
     for (NodeState node : state.status().nodes()) {
       if (node.name().isEmpty()) {

@@ -37,7 +37,7 @@ public final class LostChanges {
       return state;
     }
     List<NodeState> nodes = state.status().nodes();
-    // A leader of an older release has not noted its losses, and has decided since.
+    // Data of an older release has later decisions, but no note of its losses.
     boolean areAllOutdated =
         nodes.stream().allMatch(node -> node.get(NodeFlag.LOSSES, 0L) < loss)
             && (isJustAccepted || nodes.stream().allMatch(ClaimRecorder::isSealed));

@@ -96,7 +96,7 @@ public final class SignerRecords {
   }
 
   /**
-   * Completes a record of release 0.6.0, which says nothing about reboots. Each node counts as
+   * Completes a record in data of release 0.6.0, which says nothing about reboots. Each node counts as
    * rebooted, unless the signer runs there.
    */
   private static SignerRecord upgrade(

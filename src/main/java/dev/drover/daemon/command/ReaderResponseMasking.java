@@ -1,5 +1,8 @@
 package dev.drover.daemon.command;
 
+import java.util.List;
+import dev.drover.protocol.ResponseData;
+import dev.drover.protocol.ReportedEvent;
 import dev.drover.format.report.JsonMasking;
 import dev.drover.format.report.MonitoringStatusXml;
 import dev.drover.model.config.Secrets;
@@ -19,7 +22,7 @@ import java.util.regex.Pattern;
 
 /**
  * Hides secrets from operators who may only read. The member that such an operator is connected to
- * does this, because leaders of older releases do not.
+ * does this.
  */
 public final class ReaderResponseMasking {
 
@@ -44,7 +47,8 @@ public final class ReaderResponseMasking {
       case ShowAttributes.VERB ->
           CommandResponse.of(
               response.exitCode(), maskAttributes(secrets(state).maskText(response.text())));
-      case ShowStatus.VERB, ShowReadiness.VERB, ExplainSubject.VERB, ShowEvents.VERB ->
+      case ShowEvents.VERB -> maskEvents(response, secrets(state));
+      case ShowStatus.VERB, ShowReadiness.VERB, ExplainSubject.VERB ->
           CommandResponse.of(
               response.exitCode(), JsonMasking.mask(response.text(), secrets(state)));
       default -> response; // the leader masks the configuration
@@ -53,6 +57,16 @@ public final class ReaderResponseMasking {
 
   public static Secrets secrets(ClusterState state) {
     return RecordingMask.findSecrets(state, Secrets.WITHOUT_METADATA);
+  }
+
+  private static CommandResponse maskEvents(CommandResponse response, Secrets secrets) {
+    CommandResponse masked = CommandResponse.of(response.exitCode(), secrets.maskText(response.text()));
+    List<ReportedEvent> events = response.result().events();
+    if (events == null) {
+      return masked;
+    }
+    return masked.withData(
+        ResponseData.ofEvents(events.stream().map(event -> event.withText(secrets.maskText(event.text()))).toList()));
   }
 
   private static String maskAttributes(String lines) {

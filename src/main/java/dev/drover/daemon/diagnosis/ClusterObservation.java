@@ -1,5 +1,6 @@
 package dev.drover.daemon.diagnosis;
 
+import dev.drover.model.status.Autostarts;
 import dev.drover.format.Prose;
 import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param slowOperations the operations that have had no result for a while, but are not overdue
  * @param otherNodes all other members, witnesses and worker nodes
  * @param conditions what nodes reported about their machines, by node name
- * @param autostartedServices what nodes start by themselves, as the lines of their answers, by node
+ * @param autostartedServices what nodes start by themselves, by node
  *     name
  * @param rulesProblem why the cluster's rules are not used; null if they are
  * @param otherProblems what the cluster's own rules lack in this release, and a change of nodes in
@@ -55,7 +56,7 @@ public record ClusterObservation(
     List<OtherNode> otherNodes,
     NodeHosts hosts,
     Map<String, NodeCondition> conditions,
-    Map<String, Set<String>> autostartedServices,
+    Map<String, Autostarts> autostartedServices,
     @Nullable String rulesProblem,
     List<ClusterProblem> otherProblems,
     Function<List<Object>, List<ClusterProblem>> problemRules) {

@@ -29,36 +29,6 @@ public final class HandoverProblems extends ProblemSearch {
     super(observation);
   }
 
-  /**
-   * Returns a problem for each member that would start a signer without its handover, or after it
-   * has detected another one.
-   */
-  public static List<ClusterProblem> findOlderMembers(
-      Configuration configuration, List<String> members, NodeProtocolVersions versions) {
-    List<String> signers =
-        Stream.concat(
-                SignerConfig.in(configuration).stream().map(SignerConfig::resource),
-                OtherSignerCodes.findResources(configuration))
-            .distinct()
-            .toList();
-    if (signers.isEmpty()) {
-      return List.of();
-    }
-    Capability needed =
-        KeyEndpoint.in(configuration).isEmpty() ? Capability.HANDOVER : Capability.VALIDATOR_KEY;
-    String lack = needed == Capability.HANDOVER ? "the handover" : ValidatorKey.ADDRESS;
-    String text = "%s runs a release without %s: while it leads, %s can sign twice";
-    return members.stream()
-        .filter(member -> versions.hasReportedOlder(member, needed))
-        .map(
-            member ->
-                ClusterProblem.error(
-                    ProblemId.HANDOVER_UNSUPPORTED,
-                    member,
-                    text.formatted(member, lack, ProblemText.join(signers)),
-                    RemedyKind.UPGRADE_NODE.of(member)))
-        .toList();
-  }
 
   /** Returns a problem for each signer, if the stored rules are a copy from before the handover. */
   public static List<ClusterProblem> findMissingRules(

@@ -79,7 +79,7 @@ public final class ServiceHealth {
     for (NodeState node : observation.state().status().nodes()) {
       long failedAt = millis(node.privateAttributes(), CheckConfig.UNHEALTHY + name);
       long passedAt = millis(node.attributes(), CheckConfig.PASSED_AT + name);
-      // A leader of 0.4.0 does not remove the mark.
+      // In data of release 0.4.0, the mark was not removed.
       if (failedAt > passedAt) {
         failures.put(node.name(), Instant.ofEpochMilli(failedAt));
       } else if (passedAt > 0

@@ -1,5 +1,6 @@
 package dev.drover.daemon.diagnosis;
 
+import dev.drover.model.status.Autostarts;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
@@ -34,13 +35,13 @@ public final class SingleNodeServices {
    * @param enabled the services that each node has reported
    */
   public static List<StartsAtBoot> startedAtBoot(
-      Configuration configuration, Map<String, ? extends Collection<String>> enabled) {
+      Configuration configuration, Map<String, Autostarts> enabled) {
     List<StartsAtBoot> facts = new ArrayList<>();
     for (Map.Entry<String, String> service : find(configuration).entrySet()) {
       String command = AutostartFinder.disableCommand(service.getKey());
       new TreeMap<>(enabled)
           .entrySet().stream()
-              .filter(node -> node.getValue().contains(service.getKey()))
+              .filter(node -> node.getValue().atBoot().contains(service.getKey()))
               .forEach(
                   node -> facts.add(new StartsAtBoot(service.getValue(), node.getKey(), command)));
     }

@@ -1,7 +1,9 @@
 package dev.drover.daemon.diagnosis;
 
+import java.util.Comparator;
+import dev.drover.model.status.Autostarts;
 import dev.drover.executor.UnitName;
-import dev.drover.executor.systemd.UnitStarter;
+import dev.drover.model.status.UnitStarter;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.ColocationConstraint;
 import dev.drover.model.config.Configuration;
@@ -53,22 +55,19 @@ public final class UnitStarters {
   /**
    * Returns the starters that matter.
    *
-   * @param answers the lines of each node's response
+   * @param answers the answer of each node
    */
-  public List<StartedByOtherUnit> find(Map<String, ? extends Collection<String>> answers) {
+  public List<StartedByOtherUnit> find(Map<String, Autostarts> answers) {
     List<StartedByOtherUnit> facts = new ArrayList<>();
     new TreeMap<>(answers)
         .forEach(
-            (node, lines) ->
-                lines.stream()
-                    .sorted()
-                    .flatMap(line -> UnitStarter.parse(line).stream())
+            (node, found) -> found.starters().stream().sorted(Comparator.comparing(UnitStarter::unit).thenComparing(starter -> starter.relation().property()).thenComparing(UnitStarter::starter))
                     .forEach(starter -> add(node, starter, facts)));
     return facts;
   }
 
   /** Returns those that remain once the nodes have guarded the units of this configuration. */
-  public List<StartedByOtherUnit> findUnguarded(Map<String, ? extends Collection<String>> answers) {
+  public List<StartedByOtherUnit> findUnguarded(Map<String, Autostarts> answers) {
     Set<String> guarded = GuardedUnits.of(configuration).keySet();
     return find(answers).stream().filter(fact -> !guarded.contains(fact.resource())).toList();
   }

@@ -203,7 +203,7 @@ public final class ExaminationCoordinator {
     if (!isStarted || leader == null || leader.clusterController().executionPolicy().isEmpty()) {
       examined = null;
     } else if (examined == null || examined.leader() != leader) {
-      var nodes = new ExaminedNodes(context, leader, isReachable, messaging.protocolVersions());
+      var nodes = new ExaminedNodes(context, leader, isReachable);
       leader.onFencingDecided(() -> freeDevices(nodes));
       examined = nodes;
       deferralEnd = now().plus(MAX_DEFERRAL);

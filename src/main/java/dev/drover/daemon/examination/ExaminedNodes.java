@@ -42,18 +42,15 @@ final class ExaminedNodes {
   private final NodeContext context;
   private final ActiveLeader leader;
   private final Predicate<String> isReachable;
-  private final NodeProtocolVersions versions;
   private final Map<String, NodeExaminations> nodes = new TreeMap<>();
 
   ExaminedNodes(
       NodeContext context,
       ActiveLeader leader,
-      Predicate<String> isReachable,
-      NodeProtocolVersions versions) {
+      Predicate<String> isReachable) {
     this.context = context;
     this.leader = leader;
     this.isReachable = isReachable;
-    this.versions = versions;
   }
 
   ActiveLeader leader() {
@@ -91,9 +88,7 @@ final class ExaminedNodes {
   }
 
   private NodePlan plan(ExaminationPlanner planner, NodeState node, List<String> onlineNodes) {
-    if (versions.hasReportedOlder(node.name(), Capability.EXAMINATION)) {
-      return NodePlan.omitting("it runs an older release");
-    }
+    
     FencingDeviceAccess access =
         leader
             .clusterController()

@@ -1,5 +1,7 @@
 package dev.drover.daemon.execution;
 
+import dev.drover.model.status.Autostarts;
+import dev.drover.protocol.TypedResults;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
@@ -138,19 +140,19 @@ public final class AgentQuestionHandler {
       return;
     }
     autostartFinder.queryUnits(
-        new HashSet<>(names), units -> respondWith(units, "systemd", respond));
+        new HashSet<>(names), units -> respondWith(units.map(CommandResponse::ok),  "systemd", respond));
   }
 
   private void findAutostarted(List<String> services, Consumer<CommandResponse> respond) {
     if (autostartFinder == null) {
-      respond.accept(CommandResponse.ok(""));
-      return;
-    }
-    autostartFinder.find(
+      respond.accept(TypedResults.toResponse(Autostarts.NONE));
+ return;
+ }
+ autostartFinder.find(
         new HashSet<>(services),
         found ->
             respondWith(
-                found.map(names -> String.join("\n", names)), "systemd or docker", respond));
+                found.map(TypedResults::toResponse), "systemd or docker", respond));
   }
 
   private void guardUnits(GuardUnits units, Consumer<CommandResponse> respond) {
@@ -181,9 +183,9 @@ public final class AgentQuestionHandler {
 
   /** Responds on the event loop with the answer of a program, if there is one. */
   private void respondWith(
-      Optional<String> answer, String asked, Consumer<CommandResponse> respond) {
+      Optional<CommandResponse> answer, String asked, Consumer<CommandResponse> respond) {
     CommandResponse failure = CommandResponse.unavailable("the query of " + asked + " failed");
-    loop.execute(() -> respond.accept(answer.map(CommandResponse::ok).orElse(failure)));
+    loop.execute(() -> respond.accept(answer.orElse(failure)));
   }
 
   /** Returns the call by which an agent prints its metadata. */

@@ -38,8 +38,6 @@ import java.util.stream.Stream;
  * same requests as agents do.
  */
 final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
-  /** A line of {@code attrd_updater --query --all}. */
-  private static final Pattern NODE_VALUE = Pattern.compile(" host=\"([^\"]*)\" value=\"(.*)\"");
 
   private final NodeContext context;
   private final ResourceAgent agents;
@@ -159,14 +157,10 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
   }
 
   private List<String> otherValues(AgentToolResponse response) {
-    Stream<MatchResult> lines = NODE_VALUE.matcher(response.text()).results();
-    return lines
-        .filter(line -> !line.group(1).equals(context.node()))
-        .map(m -> m.group(2))
-        .toList();
+    return response.valuesByNode().entrySet().stream().filter(entry -> !entry.getKey().equals(context.node())).map(Map.Entry::getValue).toList();
   }
 
-  /** A leader of 0.4.0 rejects this request. The attribute then counts as shared. */
+  /** Without an answer, the attribute counts as shared. */
   private void askWhetherShared(String attribute, Consumer<Optional<OtherNodes>> then) {
     request(
         Map.of("do", "is-shared", "name", attribute),
@@ -178,7 +172,7 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
         });
   }
 
-  /** A leader of 0.4.0 rejects this request too. There are no former values then. */
+  /** Without an answer, there are no former values. */
   private void askForFormerValues(String attribute, Consumer<List<String>> then) {
     request(
         Map.of("do", "get-former", "name", attribute),

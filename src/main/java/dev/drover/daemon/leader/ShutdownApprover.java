@@ -59,10 +59,6 @@ final class ShutdownApprover {
     isLeaderShuttingDown = true;
   }
 
-  /** Returns whether a node has shut down, and stays only until the leader has done so too. */
-  boolean isWaitingForLeader(String node) {
-    return waitingNodes.contains(node) && !hasRestarted(node);
-  }
 
   /** Notes that the present daemon of a node may shut down, which is not committed yet. */
   void approve(String node) {

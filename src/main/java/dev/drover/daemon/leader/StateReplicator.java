@@ -58,7 +58,7 @@ public final class StateReplicator {
   private @Nullable Throwable appendError;
   private boolean isClosed;
 
-  /** Whether a member may lack a part of the memory, because it ran an older release. */
+  /** Whether a member may lack a part of the memory, because its data is of an older release. */
   private boolean mustRepeatMemory = true;
 
   /** Completes on the event loop with whether all appended states were committed. */

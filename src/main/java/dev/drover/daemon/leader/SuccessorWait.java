@@ -81,8 +81,6 @@ public final class SuccessorWait {
         .filter(name -> state.configuration().findNode(name).isPresent())
         .filter(name -> reachableNodes.sendsHeartbeats(name) || restarts.isRestarting(name))
         .filter(name -> !leaving.contains(name) && !restarts.hasAnnouncedShutdown(name))
-        // Release 0.5.0 announces a shutdown like a restart.
-        .filter(name -> !leader.shutdownApprover().isWaitingForLeader(name))
         .filter(name -> health.problemOf(name) == null && !health.isFaulty(name))
         .toList();
   }

@@ -131,7 +131,7 @@ public final class FaultyNodes {
   private boolean isInRestartLoop(Node node) {
     Instant stableSince = context.monotonicClock().instant().minus(SHORT_LIFETIME);
     if (node.reachableSince != null && node.reachableSince.isBefore(stableSince)) {
-      // Earlier releases never name their daemon, and a worker node does so only to the leader.
+      // A worker node names its daemon only to the leader.
       if (node.disconnectedAt != null && node.disconnectedAt.isBefore(node.reachableSince)) {
         node.exitsInARow = 0;
       }

@@ -108,11 +108,6 @@ public final class ElectingMajority {
     if (isPolling) {
       voters.stream()
           .filter(voter -> working.contains(voter) && !voter.equals(context.node()))
-          .filter(
-              voter ->
-                  messaging
-                      .protocolVersions()
-                      .isUnderstoodBy(voter, Capability.LEADERLESS_QUESTIONS))
           .forEach(this::ask);
       context.loop().schedule(POLL_INTERVAL, this::poll);
     }

@@ -36,20 +36,17 @@ public final class FencingSchedule {
   private final ReplicatedState replicatedState;
   private final Membership membership;
   private final DaemonRestarts restarts;
-  private final NodeProtocolVersions versions;
   private final Instant startedAt;
 
   public FencingSchedule(
       NodeContext context,
       ReplicatedState replicatedState,
       Membership membership,
-      DaemonRestarts restarts,
-      NodeProtocolVersions versions) {
+      DaemonRestarts restarts) {
     this.context = context;
     this.replicatedState = replicatedState;
     this.membership = membership;
     this.restarts = restarts;
-    this.versions = versions;
     this.startedAt = context.pauses().runningTime();
   }
 
@@ -62,10 +59,7 @@ public final class FencingSchedule {
     if (!latest.areUsed() && !committed.areUsed()) {
       return planned;
     }
-    // An earlier release adds no offset, so the second member's turns would shorten the lead.
-    boolean isFirst =
-        FencingTurns.isFirst(context.node(), partner)
-            || versions.hasReportedOlder(partner, Capability.FENCING_TURNS);
+    boolean isFirst = FencingTurns.isFirst(context.node(), partner);
     Duration turn = latest.waitDuringChange(committed, isFirst, planned);
     Duration round = max(latest.round(), committed.round());
     if (!membership.lossConfirmation().wasEverReachable(partner)) {

@@ -115,7 +115,7 @@ final class VoteHandover {
     }
   }
 
-  /** Puts the effect of a promise on the disk, where earlier releases find it too. */
+  /** Puts the effect of a promise on the disk. */
   private void forgetContact() {
     try {
       if (health.isDiskWritable()) {

@@ -72,7 +72,7 @@ public final class RestartSupervisor {
     if (record == null || free == null) {
       String cause =
           record == null
-              ? "a member of an older release has interrupted it"
+              ? "its stored progress is missing"
               : "it is no longer a promotable clone";
       String text = "the restart of %s has failed: %s".formatted(override.target(), cause);
       return new RestartStep(

@@ -81,19 +81,6 @@ public final class SwitchoverPlanner {
   public record Accepted(
       SwitchoverReport report, List<ConfigurationOverride> overrides, List<HandoverWait> handovers)
       implements Verdict {
-    /** Returns the same switchover with a further warning. */
-    public Accepted withWarning(String warning) {
-      return new Accepted(
-          new SwitchoverReport(
-              report.id(),
-              report.promotes(),
-              report.progress(),
-              report.effect(),
-              report.preview(),
-              Stream.concat(report.outages().stream(), Stream.of(warning)).toList()),
-          overrides,
-          handovers);
-    }
 
     /** Returns the same switchover with another record. */
     public Accepted withRecord(SwitchoverRecord record) {

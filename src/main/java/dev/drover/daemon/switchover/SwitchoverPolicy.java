@@ -26,14 +26,10 @@ public final class SwitchoverPolicy {
   /** Runs the rules of a decision, or the built-in ones, on some facts. */
   private final BiFunction<ConfigurationChecks, List<Object>, List<SwitchoverVerdict>> rules;
 
-  /** The members that are not known to support returns. */
-  private final List<String> olderMembers;
 
   public SwitchoverPolicy(
-      BiFunction<ConfigurationChecks, List<Object>, List<SwitchoverVerdict>> rules,
-      List<String> olderMembers) {
+      BiFunction<ConfigurationChecks, List<Object>, List<SwitchoverVerdict>> rules) {
     this.rules = rules;
-    this.olderMembers = olderMembers;
   }
 
   /** Returns why the switchover has failed on its target. */
@@ -52,7 +48,7 @@ public final class SwitchoverPolicy {
       facts.add(
           new ObservedReturn(
               findHaltedChain(running, judge.now()).orElse(""),
-              olderMembers.stream().findFirst().orElse(""),
+              "",
               findThirdNode(running).orElse("")));
     }
     List<SwitchoverVerdict> verdicts =

@@ -77,7 +77,7 @@ final class SwitchoverRecords {
   }
 
   /**
-   * Infers a missing record from the last move, as for a switchover that release 0.5.0 has begun.
+   * Infers a missing record from the last move, as for a switchover in data of release 0.5.0.
    *
    * @param begunAt null to take the time of that move
    */

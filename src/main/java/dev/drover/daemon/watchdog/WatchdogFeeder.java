@@ -197,7 +197,7 @@ public final class WatchdogFeeder implements AutoCloseable {
       return;
     }
     if (isLeaseExpired) {
-      // A leader of an earlier release may still rely on the reset.
+      // The leader that let the lease expire may already rely on the reset.
       letExpire();
     }
     isLeaseRequired = false;

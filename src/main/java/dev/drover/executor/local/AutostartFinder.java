@@ -1,12 +1,13 @@
 package dev.drover.executor.local;
 
+import dev.drover.model.status.Autostarts;
 import dev.drover.executor.UnitName;
 import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.compose.RestartedProjectFinder;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.systemd.EnabledUnitFinder;
 import dev.drover.executor.systemd.UnitDefinitions;
-import dev.drover.executor.systemd.UnitStarter;
+import dev.drover.model.status.UnitStarter;
 import dev.drover.executor.systemd.UnitStarterFinder;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.AgentId;
@@ -63,10 +64,9 @@ public final class AutostartFinder {
    * Finds out which of some services start at boot or because of other units, without blocking.
    *
    * @param services names as {@link #serviceOf} returns them
-   * @param whenFound receives the names of the former, and a {@linkplain UnitStarter#toLine line}
-   *     for each of the latter, on any thread; empty if that is unknown
+   * @param whenFound receives them on any thread; empty if that is unknown
    */
-  public void find(Collection<String> services, Consumer<Optional<Set<String>>> whenFound) {
+  public void find(Collection<String> services, Consumer<Optional<Autostarts>> whenFound) {
     List<String> unitNames = services.stream().filter(AutostartFinder::isUnit).toList();
     List<String> projectNames = services.stream().filter(service -> !isUnit(service)).toList();
     findUnits(
@@ -77,7 +77,7 @@ public final class AutostartFinder {
                 foundProjects ->
                     whenFound.accept(
                         foundUnits.flatMap(
-                            some -> foundProjects.map(others -> union(some, others))))));
+                            some -> foundProjects.map(others -> withProjects(some, others))))));
   }
 
   private void findProjects(List<String> names, Consumer<Optional<Set<String>>> whenFound) {
@@ -95,7 +95,7 @@ public final class AutostartFinder {
                 () -> whenFound.accept(Optional.empty())));
   }
 
-  private void findUnits(List<String> names, Consumer<Optional<Set<String>>> whenFound) {
+  private void findUnits(List<String> names, Consumer<Optional<Autostarts>> whenFound) {
     units.find(
         names,
         answer ->
@@ -104,22 +104,19 @@ public final class AutostartFinder {
                     starters.find(
                         names,
                         enabled,
-                        found -> whenFound.accept(found.map(all -> union(enabled, linesOf(all))))),
+                        found -> whenFound.accept(found.map(all -> new Autostarts(List.copyOf(enabled), all)))),
                 () -> whenFound.accept(Optional.empty())));
   }
 
-  private static Set<String> linesOf(List<UnitStarter> found) {
-    return found.stream().map(UnitStarter::toLine).collect(Collectors.toSet());
-  }
 
   /** Asks how units are defined: see {@link UnitDefinitions#query}. */
   public void queryUnits(Collection<String> names, Consumer<Optional<String>> whenAnswered) {
     UnitDefinitions.query(programRunner, names, whenAnswered);
   }
 
-  private static Set<String> union(Set<String> some, Set<String> others) {
-    Set<String> all = new TreeSet<>(some);
-    all.addAll(others);
-    return all;
+  private static Autostarts withProjects(Autostarts ofUnits, Set<String> projects) {
+    Set<String> atBoot = new TreeSet<>(ofUnits.atBoot());
+    atBoot.addAll(projects);
+    return new Autostarts(List.copyOf(atBoot), ofUnits.starters());
   }
 }

@@ -117,12 +117,6 @@ public final class UnitDefinitions {
                     commands(values, "ExecStart")));
   }
 
-  /** Checks whether any of these units calls a container engine. */
-  public boolean callContainerEngine() {
-    return properties.values().stream()
-        .map(values -> commands(values, "ExecStartPre", "ExecStart", "ExecStartPost", "ExecStop"))
-        .anyMatch(ServiceState.CONTAINER_ENGINE.asPredicate());
-  }
 
   /** Returns the lines of each property of one unit. */
   static Map<String, List<String>> readProperties(String block) {

@@ -24,6 +24,9 @@ final class UnitDropIns {
 
   private static final String FILE_NAME = "50-drover-order.conf";
 
+  /** The file of release 0.4.0. It counts as a permit for a guard that release 0.7.0 has written. */
+  static final String FORMER_FILE_NAME = "50-drover.conf";
+
   /** Drop-ins apply in the order of their names, and a tilde follows all letters and digits. */
   private static final String SERVICE_FILE_NAME = "~drover.conf";
 
@@ -125,9 +128,9 @@ final class UnitDropIns {
     return deleteFile(fileOf(unit, EMPTY_START_FILE_NAME));
   }
 
-  /** Deletes the drop-in of release 0.4.0, which would let foreign starts pass a guard. */
+  /** Deletes the file that could let foreign starts pass a guard. */
   private boolean removeFormer(String unit) {
-    return deleteFile(fileOf(unit, UnitGuards.FORMER_DROP_IN));
+    return deleteFile(fileOf(unit, FORMER_FILE_NAME));
   }
 
   /** Reads a file that Drover keeps beside the drop-ins of a unit. */

@@ -36,8 +36,6 @@ public final class UnitGuards {
    */
   public static final String FILE_NAME = "zz-drover-guard.conf";
 
-  /** Release 0.4.0 has this drop-in while it runs a unit. It knows no permits. */
-  static final String FORMER_DROP_IN = "50-drover.conf";
 
   private static final String TEXT =
       """
@@ -45,8 +43,6 @@ public final class UnitGuards {
       # Only Drover can start this unit: it may be running on another node.
       # To remove this file: drover resource unguard %s
       [Unit]
-      AssertPathExists=|%s
-      # Lets Drover 0.4.0 start the unit after a downgrade.
       AssertPathExists=|%s
       """;
 
@@ -130,7 +126,7 @@ public final class UnitGuards {
   /** Writes a guard, and returns whether it has changed. */
   private boolean write(String unit, String resource) throws IOException {
     Path permit = StartPermits.fileOf(SystemdAgent.DROP_IN_FOLDER, unit);
-    String text = TEXT.formatted(resource, unit, permit, permit.resolveSibling(FORMER_DROP_IN));
+    String text = TEXT.formatted(resource, unit, permit);
     Path file = fileOf(unit);
     Path directory = folder.resolve(unit + ".d");
     try {

@@ -1,7 +1,8 @@
 package dev.drover.executor.systemd;
 
+import dev.drover.model.status.UnitStarter;
 import dev.drover.executor.process.ProgramRunner;
-import dev.drover.executor.systemd.UnitStarter.Relation;
+import dev.drover.model.status.UnitStarter.Relation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -22,7 +23,7 @@ public final class UnitStarterFinder {
   private static final int MAX_UNITS = 100;
 
   private static final String[] STARTED_BY =
-      Stream.of(Relation.values()).map(relation -> relation.property).toArray(String[]::new);
+      Stream.of(Relation.values()).map(relation -> relation.property()).toArray(String[]::new);
 
   /** A unit stops when a unit in these lists is stopped. */
   private static final String[] STOPPED_WITH = {"Requires", "BindsTo", "PartOf"};
@@ -101,7 +102,7 @@ public final class UnitStarterFinder {
         continue;
       }
       for (Relation relation : Relation.values()) {
-        properties.words(relation.property).stream()
+        properties.words(relation.property()).stream()
             .filter(starter -> !(enabled.contains(unit) && starter.endsWith(".target")))
             .sorted()
             .forEach(starter -> candidates.add(new UnitStarter(unit, relation, starter)));

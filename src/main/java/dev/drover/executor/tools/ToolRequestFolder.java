@@ -38,13 +38,12 @@ public final class ToolRequestFolder implements AutoCloseable {
    *
    * @param exitCode the exit code of the tool
    * @param text the output if the exit code is 0, or else an error message
+   * @param valuesByNode the values of an attribute, if those of all nodes were requested
    */
-  public record AgentToolResponse(int exitCode, String text) {
+  public record AgentToolResponse(int exitCode, String text, Map<String, String> valuesByNode) {
     /** The request succeeded. */
     public static final int OK = 0;
 
-    /** A member runs a release that does not know the request. */
-    public static final int NOT_SUPPORTED = 3;
 
     /** The request is invalid; {@code EX_DATAERR} in {@code sysexits.h}. */
     public static final int INVALID = 65;
@@ -54,6 +53,10 @@ public final class ToolRequestFolder implements AutoCloseable {
 
     /** The attribute or node does not exist; Pacemaker's {@code CRM_EX_NOSUCH}. */
     public static final int NO_SUCH = 105;
+
+ public AgentToolResponse(int exitCode, String text) {
+ this(exitCode, text, Map.of());
+ }
   }
 
   /** Port: handles the requests of agents' tools. */

@@ -80,22 +80,7 @@ public final class CheckSections {
     return Optional.ofNullable(check.text(key));
   }
 
-  /** Returns the keys of all checks in a file, also those of templates that nothing uses. */
-  public static Stream<String> findKeys(YamlNode node) {
-    return findChecks(node).flatMap(check -> check.entries().keySet().stream());
-  }
 
-  private static Stream<YamlNode.Mapping> findChecks(YamlNode node) {
-    if (node instanceof YamlNode.Mapping map) {
-      return Stream.concat(
-          YamlNodes.asMap(YamlNodes.get(map, "checks")).entries().values().stream()
-              .map(check -> YamlNodes.asMap(check.value())),
-          map.entries().values().stream().flatMap(entry -> findChecks(entry.value())));
-    }
-    return node instanceof YamlNode.Sequence list
-        ? list.items().stream().flatMap(CheckSections::findChecks)
-        : Stream.empty();
-  }
 
   private static YamlNode writeCheck(CheckConfig check) {
     Map<String, String> settings = new LinkedHashMap<>(check.settings());

@@ -23,20 +23,6 @@ public final class FormerOptionNames {
         : Optional.empty();
   }
 
-  /** Returns a former name that the options of a cluster file use. */
-  public static Optional<String> findIn(String text, String source) throws InputException {
-    YamlNode.Mapping file =
-        YamlNodes.asMap(YamlTreeReader.parse(text, new ProblemCollector(source)));
-    YamlNode options = YamlNodes.get(file, "options");
-    Stream<YamlNode.Mapping> sets =
-        options instanceof YamlNode.Mapping values
-            ? Stream.of(values)
-            : YamlNodes.mapItems(options).stream()
-                .map(set -> YamlNodes.asMap(YamlNodes.get(set, "values")));
-    return sets.flatMap(set -> set.entries().keySet().stream())
-        .filter(name -> find(name, OptionScope.CLUSTER).isPresent())
-        .findFirst();
-  }
 
   /** Returns changes of cluster options that also remove these options under their former names. */
   public static Map<String, String> withRemovals(Map<String, String> changes) {

@@ -102,7 +102,7 @@ public final class SettingReader {
             return readValue(option.get(), value, mapReader.valuePosition(name));
           }
           if (OptionCatalogue.isCustom(name)) {
-            // It stays as it is written, but rules of earlier releases would misread it.
+            // It stays as it is written, but the rules of a policy could misread it.
             CompoundDuration.simplifyValues(value);
           } else {
             addUnknownOption(mapReader, name, scopes);

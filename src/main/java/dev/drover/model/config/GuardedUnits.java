@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /** Finds the units that only Drover may start. */
 public final class GuardedUnits {
-  /** The resource option that asks for this. Release 0.4.0 accepts it only with the prefix `x-`. */
+  /** The resource option that asks for this.  */
   public static final String OPTION = "x-drover-refuse-foreign-starts";
 
   private GuardedUnits() {}

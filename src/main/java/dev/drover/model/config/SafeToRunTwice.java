@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * service has it, one member of a pair takes over from the other without fencing.
  */
 public final class SafeToRunTwice {
-  /** The resource option. Release 0.4.0 accepts it only with the prefix {@code x-}. */
+  /** The resource option.  */
   public static final String OPTION = "x-drover-safe-to-run-twice";
 
   /** The agents that mount, activate or replicate storage. */

@@ -9,9 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A resource option with which an operator waives a part of the evidence that a unit has stopped.
- *
- * <p>The names have the prefix of custom options, because members of earlier releases reject a
- * cluster file with any other option that they do not know.
+ 
  */
 public enum StopWaiver {
   /** Processes that {@code KillMode} lets survive are not the service. */

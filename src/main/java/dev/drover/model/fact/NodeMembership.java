@@ -13,7 +13,7 @@ import dev.drover.model.contract.Stage;
  *     not in the cluster, −1 if it has never reported, and 1 if the time is unknown
  * @param onlineSince when the node last joined, after a start of its daemon or after it was lost,
  *     in seconds since 1970; 0 if its daemon does not answer; 1 if it joined before the simulation
- *     began, or under a leader of an earlier release
+ *     began, or in data of an earlier release
  * @param join the join state: {@code down}, {@code pending}, {@code member}, {@code banned} or
  *     empty
  * @param expected the expected state: {@code down}, {@code member} or empty

@@ -8,7 +8,7 @@ import dev.drover.model.contract.Stage;
  *
  * @param haltedChain why a signer that could stay on the target could not complete a handover;
  *     otherwise empty
- * @param olderMember a member that is not known to support returns; empty if there is none
+ * @param olderMember always empty
  * @param thirdNode the node that has the service, unless that is the source or the target;
  *     otherwise empty
  */

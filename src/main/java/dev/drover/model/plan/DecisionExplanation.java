@@ -34,8 +34,7 @@ public interface DecisionExplanation {
 
   /**
    * Returns the sentences in which expectations look for a reason: the first one about a resource
-   * or node, and those for each of its primitives that does not run. They also come in the words of
-   * earlier releases, because expectations quote them.
+   * or node, and those for each of its primitives that does not run. 
    */
   default Stream<String> sentencesAbout(String name) {
     return Stream.empty();

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * States that a service may be active on a node. Claims are flags of their node, so they outlast
- * its operation history, and members of older releases replicate them.
+ * its operation history.
  *
  * @param resource the name that the agent gets; only instances of unique clones have a number
  * @param digest the digest of the agent's parameters; empty if it is not known
@@ -110,7 +110,7 @@ public record Claim(
         words[2]);
   }
 
-  /** Avoids a colon, because older releases export flags as XML attributes. */
+  /** Avoids a colon, as the names in stored data do. */
   private static String flagOf(String resource) {
     InstanceName name = InstanceName.parse(resource);
     return PREFIX + name.number() + "-" + name.primitive();

@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The times of an operation's last failures on a node, in a node attribute such as {@code
- * #failure-times-web#monitor_10000}. Members of the first release keep this attribute but do not
- * change it, so it may be outdated.
+ * #failure-times-web#monitor_10000}. In data of an older release, it may be outdated.
  *
  * @param resource the resource's name in the attribute
  * @param operation the name of the operation

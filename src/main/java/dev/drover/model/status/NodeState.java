@@ -199,8 +199,7 @@ public record NodeState(
 
   /** Returns whether the node left the cluster while services kept running. */
   public boolean hasLeftWithRunningResources() {
-    // The flag alone is not enough: members with an older release keep it when the node returns or
-    // is lost later.
+    // The flag alone is not enough: data of an older release still has it after the node has returned, or was lost later.
     return has(NodeFlag.LEFT_RUNNING)
         && wentOffline()
         && ReportedMembership.OFFLINE.membershipStatus.equals(membershipStatus)

@@ -1,8 +1,7 @@
 package dev.drover.model.status;
 
 /**
- * Lists what an examination can report without failing. Members of release 0.6.0 take each for a
- * {@link #PLAIN} one, which prevents nothing.
+ * Lists what an examination can report without failing. 
  */
 public enum NoticeKind {
   /** The instance that serves runs, but does not serve now. */

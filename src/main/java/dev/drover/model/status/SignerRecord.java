@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param blockTimes the time of the newest block that each node is known to hold
  * @param skippedOn the node for which an operator has ended the wait; null if there is none
  * @param reboots when each node has rebooted on which it may have signed since the owner has taken
- *     it over; null if a leader of release 0.6.0, which does not keep them, has written the record
+ *     it over; null in data of release 0.6.0
  */
 public record SignerRecord(
     long unknownUntil,

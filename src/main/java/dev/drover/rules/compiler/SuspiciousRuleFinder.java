@@ -54,9 +54,7 @@ public final class SuspiciousRuleFinder {
     rules.forEach(rule -> problems.addAll(SwappedArgumentCheck.check(rule)));
     rules.forEach(rule -> problems.addAll(DurationAsTimeCheck.check(rule)));
     Set<String> builtInNames =
-        Stream.concat(
-                shippedRules.stream().map(RuleOutline::name),
-                FormerNameFormatter.formerRuleNames().stream())
+        shippedRules.stream().map(RuleOutline::name)
             .collect(Collectors.toSet());
     problems.addAll(CompetingRulesCheck.check(rules, builtInNames));
     List<RuleOutline> own =

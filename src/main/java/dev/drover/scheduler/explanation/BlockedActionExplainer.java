@@ -394,7 +394,7 @@ final class BlockedActionExplainer {
                 .findAny()
                 .isPresent();
     return isMutual
-        ? Relation.NEEDS_ROOM_FIRST.of(starting, stopping).insteadOf(impossible)
+        ? Relation.NEEDS_ROOM_FIRST.of(starting, stopping)
         : impossible;
   }
 

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares what operators have asked for with what a decision does, and names the holds behind the
- * differences. It needs no rule, so it also judges a stored copy of earlier rules.
+ * differences. It needs no rule, so no policy can disable it.
  */
 final class DefeatedRequestFinder {
   /** A primitive on a node. */

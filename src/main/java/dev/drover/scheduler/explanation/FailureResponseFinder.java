@@ -56,7 +56,7 @@ final class FailureResponseFinder {
             value ->
                 new Pair(reason, Joint.AND, describe(value))
                     .referringTo(List.of(failures))
-                    .insteadOf(reason))
+                    )
         .orElse(reason);
   }
 

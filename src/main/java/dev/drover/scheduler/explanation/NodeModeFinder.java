@@ -38,13 +38,13 @@ final class NodeModeFinder {
     String name = node.name();
     return node.standby()
         ? findStandbyRule(node)
-            .map(rule -> Relation.STANDBY_BY_RULE.of(name, rule).insteadOf(Topic.STANDBY.of(name)))
+            .map(rule -> Relation.STANDBY_BY_RULE.of(name, rule))
         : findMaintenanceRule(node)
             .map(
                 rule ->
                     Relation.MAINTENANCE_BY_RULE
                         .of(name, rule)
-                        .insteadOf(Topic.MAINTENANCE.of(name)));
+                        );
   }
 
   /** A rule that reads the mode's own attribute or option only follows an operator. */

@@ -300,7 +300,7 @@ final class NodeObstacleFinder {
         .findFirst()
         .map(count -> InstanceName.primitiveOf(count.resource()))
         .filter(failed -> !context.namesInConstraints(primitive).contains(failed))
-        .map(failed -> Link.MEMBER_BANNED.to(failed, ban).insteadOf(ban))
+        .<Reason>map(failed -> Link.MEMBER_BANNED.to(failed, ban))
         .orElse(ban);
   }
 

@@ -17,7 +17,6 @@ import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.explanation.DecisionTracer.DecisionTrace;
 import dev.drover.scheduler.explanation.reason.Answer;
-import dev.drover.scheduler.explanation.reason.FormerWording;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.Arrived;
 import dev.drover.scheduler.explanation.reason.Sentences;
@@ -162,7 +161,7 @@ public final class OnDemandExplanation implements DecisionExplanation {
                   return stopped.findAll(primitive, answer.reason()).map(answer::because);
                 });
     Stream<Answer> own =
-        Stream.of(answer(name), answerAboutPlace(name), answerNamingGroup(name))
+        Stream.of(answer(name),  answerNamingGroup(name))
             .flatMap(Optional::stream)
             .distinct()
             .flatMap(
@@ -170,7 +169,7 @@ public final class OnDemandExplanation implements DecisionExplanation {
                     answer.reason() instanceof Arrived arrived
                         ? Stream.of(answer, answer.because(arrived.reason()))
                         : Stream.of(answer));
-    return Stream.concat(ofParts, own).flatMap(FormerWording::sentences).distinct();
+    return Stream.concat(ofParts, own).flatMap(Sentences::inAllForms).distinct();
   }
 
   private Optional<Answer> answerNamingGroup(String name) {
@@ -179,12 +178,6 @@ public final class OnDemandExplanation implements DecisionExplanation {
         : Optional.of(new ResourceExplainer(context(), name).answerNamingGroup());
   }
 
-  /** Returns the answer as release 0.4.0 gave it, whose words expectations may quote. */
-  private Optional<Answer> answerAboutPlace(String name) {
-    return context().primitivesNamed(name).isEmpty()
-        ? Optional.empty()
-        : Optional.of(new ResourceExplainer(context(), name).answerAboutPlace());
-  }
 
   /** Returns the first sentence about a resource or node, before it is put into words. */
   Optional<Answer> answer(String name) {

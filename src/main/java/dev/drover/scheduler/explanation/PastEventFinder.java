@@ -117,11 +117,7 @@ final class PastEventFinder {
     Moved stop = explain(new Move(now, last.node(), last.node(), cause, last.reason()), primitive);
     boolean isKnown =
         stop.event() != null && !Topic.UNIT_FAILED.of(last.node()).equals(stop.event());
-    Reason held = new HeldAfterStop(stop, hold);
-    if (stop.event() instanceof Reason.Clarified && last.reason() == null) {
-      return held.insteadOf(hold);
-    }
-    return isKnown || last.reason() != null ? held : hold;
+    return isKnown || last.reason() != null ? new HeldAfterStop(stop, hold) : hold;
   }
 
   /** Returns the node that a primitive or its promoted role has left without arriving elsewhere. */
@@ -157,7 +153,7 @@ final class PastEventFinder {
             last ->
                 Relation.FAILED_ON
                     .of(last.getKey(), move.source())
-                    .insteadOf(Topic.UNIT_FAILED.of(move.source())));
+                    );
   }
 
   /** Names the resource of an operator's command, if the primitive only follows it. */
@@ -174,7 +170,7 @@ final class PastEventFinder {
     return companionsOf(primitive).stream()
         .flatMap(each -> moved.stream().filter(context.namesInConstraints(each.id())::contains))
         .findFirst()
-        .map(other -> Relation.MOVED_FROM.of(other, source).insteadOf(own))
+        .<Reason>map(other -> Relation.MOVED_FROM.of(other, source))
         .orElse(own);
   }
 

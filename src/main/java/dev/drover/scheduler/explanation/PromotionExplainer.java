@@ -267,7 +267,6 @@ final class PromotionExplainer {
           past.addSince(
               new Each(excluded, left), first, Role.PROMOTED, nodeName(chosen), excluded.keySet());
       return findScoreOfConstraint(clone, chosen, excluded)
-          .map(score -> score.insteadOf(obstacles))
           .orElse(obstacles);
     }
     excluded

@@ -188,7 +188,6 @@ final class StoppedResourceExplainer {
     return Stream.of(
             Stream.of(first),
             ofProvider,
-            findLeftRunning(primitive),
             findRule(primitive).stream(),
             explainNodes(primitive, false).filter(reason -> !isPlaced).stream(),
             context.findStart(primitive.id()).map(context.blocked::explainWaiting).stream(),
@@ -197,13 +196,6 @@ final class StoppedResourceExplainer {
         .flatMap(reasons -> reasons);
   }
 
-  /** Expectations may quote these words also for a lost member, as release 0.5.0 used them. */
-  private Stream<Reason> findLeftRunning(ResourceAssessment primitive) {
-    return primitive.activeOn().stream()
-        .flatMap(name -> context.nodeNamed(name).stream())
-        .filter(node -> node.leftRunningCondition() != RecoveryWaitCondition.NOTHING)
-        .map(node -> Topic.LEFT_RUNNING.of(node.name()));
-  }
 
   /** Returns why a primitive does not run. */
   StopReason explain(ResourceAssessment primitive) {
@@ -371,7 +363,7 @@ final class StoppedResourceExplainer {
                         && via.name().equals(primitive.baseName()));
     return isCause
         ? explainNodes(primitive, true)
-            .map(own -> StopReason.stopped(own.insteadOf(byPrimary.reason())))
+            .map(StopReason::stopped)
             .orElse(byPrimary)
         : byPrimary;
   }

@@ -212,7 +212,7 @@ final class PromotionChooser {
             .flatMap(each -> each.dependents.stream())
             .filter(link -> link.primaryRole() == Role.PROMOTED)
             .toList();
-    // They count twice, as in earlier releases. Otherwise an upgrade could move the role.
+    // They count twice. Otherwise an upgrade could move the role.
     NodeRanking once = NodeRanking.withDependents(input, clone, scores, links);
     NodeRanking twice = NodeRanking.withDependents(input, clone, once.total, links);
     // Doubling must not make a finite score equal to an infinite one.

@@ -54,7 +54,6 @@ public final class FeatureSentences {
    * A sentence that feature files can contain.
    *
    * @param meaning what it stands for in a scenario file, with a place for each parameter
-   * @param example empty for the wording of an earlier release
    * @param check the step that checks what this one causes, with a place for each parameter
    */
   public record Sentence(
@@ -123,7 +122,7 @@ public final class FeatureSentences {
                     kind,
                     expressions.createExpression(text(entry, "sentence")),
                     meaning,
-                    Objects.requireNonNullElse(YamlNodes.getText(entry, "example"), ""),
+                    text(entry, "example"),
                     YamlNodes.getText(entry, "check")));
           }
         }
@@ -138,14 +137,10 @@ public final class FeatureSentences {
     return Objects.requireNonNull(YamlNodes.getText(entry, key));
   }
 
-  /** Returns all steps, including those in the wording of earlier releases. */
-  List<Sentence> allWordings() {
-    return sentences;
-  }
 
-  /** Returns the steps in today's wording, in the order in which they are tried. */
+  /** Returns the steps in the order in which they are tried. */
   public List<Sentence> all() {
-    return sentences.stream().filter(sentence -> !sentence.example().isEmpty()).toList();
+    return sentences;
   }
 
   /**

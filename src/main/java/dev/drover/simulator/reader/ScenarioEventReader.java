@@ -97,13 +97,6 @@ final class ScenarioEventReader {
           "remove-constraint",
           "remove-resource");
 
-  /** The current name of each event that release 0.2.0 named differently. */
-  private static final Map<String, String> RENAMED_EVENTS =
-      Map.of(
-          "mended", "repaired",
-          "started-by-hand", "started-manually",
-          "fence-device-breaks", "fence-device-fails",
-          "fence-device-mended", "fence-device-repaired");
 
   /** How long a machine is away when it reboots, after the cluster has reacted to its loss. */
   private static final Duration BOOT_TIME = Duration.ofMinutes(1);
@@ -127,8 +120,7 @@ final class ScenarioEventReader {
     return actionReader.warnings();
   }
 
-  List<ScenarioEvent> read(YamlNode event) {
-    YamlNode node = MapReader.withCurrentKeys(event, RENAMED_EVENTS, problemCollector);
+  List<ScenarioEvent> read(YamlNode node) {
     MapReader mapReader = MapReader.open(node, "an event", EVENT_NAMES, problemCollector);
     if (mapReader.entries().size() != 1) {
       if (node instanceof YamlNode.Mapping) {

@@ -14,8 +14,7 @@ public enum PeerRole {
   /** Is a person or a program that may send every command. */
   OPERATOR("operator"),
   /**
-   * Is an operator who may change nothing but where services run. Members of the first release
-   * reject certificates with this role and the next one, because they do not know them.
+   * Is an operator who may change nothing but where services run. 
    */
   LIMITED_OPERATOR("operate"),
   /** Is an operator who may change nothing. */

@@ -39,7 +39,7 @@ public final class SiteFileReader {
           "metrics",
           "recordings");
 
-  /** The current name for each key of release 0.2.0 that was renamed. */
+  /** The current name for each key in the site files that release 0.2.0 has written. */
   static final Map<String, String> FORMER_KEYS =
       Map.of("patience", "grace-periods", "standstill", "hang", "at-once", "max-concurrent");
 

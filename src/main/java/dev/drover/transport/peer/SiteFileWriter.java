@@ -48,7 +48,7 @@ public final class SiteFileWriter {
                     entry("min", DurationFormat.format(site.electionTimeout().min())),
                     entry("max", DurationFormat.format(site.electionTimeout().max())))),
             entry("resource-agents", fields(site.resourceAgents())));
-    // Release 0.2.0 does not know these keys, so they are omitted while they have their defaults.
+    // The defaults are omitted, so that an operator can add this key.
     if (!site.timeouts().equals(SiteConfiguration.Timeouts.DEFAULT)) {
       Map<String, Object> periods =
           orderedMap(

@@ -55,7 +55,7 @@ class ClusterBackupTest {
   }
 
   @Test
-  void policyKeepsItsManifestInFormatThatOlderReleasesReject() throws Exception {
+  void policyKeepsItsManifest() throws Exception {
     StoredRules policy = StoredRules.ofFiles(Map.of("policy.yaml", "disable:\n"));
     ClusterBackup backup =
         new ClusterBackup(BACKUP.configuration(), List.of(), policy.entries(), List.of());

@@ -212,7 +212,7 @@ class LiveOperatorCommandsTest {
     assertRun(1, rejected, "otto", "property set fencing-enabled=false");
     assertRun(1, rejected, "otto", "resource meta web requires=nothing");
     assertRun(1, rejected, "otto", "fence confirm --it-is-off a");
-    assertRun(1, rejected, "otto", "policy apply --shipped");
+    assertRun(1, rejected, "otto", "policy apply --built-in");
   }
 
   @Test

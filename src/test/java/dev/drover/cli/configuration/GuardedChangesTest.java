@@ -200,13 +200,10 @@ class GuardedChangesTest {
   }
 
   @Test
-  void safeWarnsIfAnOlderMemberOmitsTheForecast() throws Exception {
+  void safeRefusesAChangeWithoutAForecast() throws Exception {
     Mode safe = new Mode(true, true, false);
-    assertThat(standby("b", safe, cluster.client("ann").open()).effect())
-        .doesNotContain("older release");
     Result result = standby("b", safe, openSession(() -> {}, GuardedChangesTest::withoutForecast));
-    assertThat(result.exitCode()).isZero();
-    assertThat(result.effect()).contains("only the first actions were judged");
+    assertThat(result.exitCode()).isEqualTo(CommandResponse.REJECTED);
   }
 
   private static CommandResponse withoutForecast(CommandResponse response) {

@@ -1,5 +1,9 @@
 package dev.drover.cli.console;
 
+import java.util.List;
+import dev.drover.protocol.ResponseData;
+import dev.drover.protocol.ReportedEvent;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.protocol.OperatorRequest;
@@ -18,18 +22,17 @@ class StatusWatcherTest implements StatusWatcher.Cluster {
   private final StatusWatcher watcher = new StatusWatcher(this, () -> now, Runnable::run);
 
   @Override
-  public String query(OperatorRequest request, Duration timeout) throws TimeoutException {
+  public CommandResponse send(OperatorRequest request, Duration timeout) throws TimeoutException {
     if (request instanceof ShowEvents events) {
-      return events.afterIndex() < lastEvent
-          ? lastEvent + " " + now + " web on n1: stop requested"
-          : "";
+      var event = new ReportedEvent(lastEvent, now.toEpochMilli(), false, "web on n1: stop requested", "");
+      return CommandResponse.ok("").withData(ResponseData.ofEvents(events.afterIndex() < lastEvent ? List.of(event) : List.of()));
     }
     if (statusTime.compareTo(timeout) > 0) {
       now = now.plus(timeout);
       throw new TimeoutException();
     }
     now = now.plus(statusTime);
-    return "status " + ++statusCount;
+    return CommandResponse.ok("status " + ++statusCount);
   }
 
   @Override

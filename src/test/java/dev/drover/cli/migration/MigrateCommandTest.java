@@ -174,7 +174,7 @@ class MigrateCommandTest {
     Files.writeString(folder.resolve("cib.xml"), CIB);
     Files.writeString(folder.resolve("corosync.conf"), corosync);
 
-    assertThat(run("migrate prepare /cib.xml /corosync.conf --output /made")).startsWith("0\n");
+    assertThat(run("migrate prepare /cib.xml /corosync.conf --output-dir /made")).startsWith("0\n");
 
     SiteConfiguration site = SiteFileReader.read(file);
     assertThat(site.timeouts().machine()).hasSeconds(30);
@@ -197,12 +197,12 @@ class MigrateCommandTest {
   @Test
   void pairWithoutFencingStopsThePreparationAndNeverGetsTheMark() throws IOException {
     String nodes = NODE_A + "node {;name: b;ring0_addr: 10.0.0.2;}";
-    assertThat(prepare(PAIR, nodes, "two_node: 1", "--output /made"))
+    assertThat(prepare(PAIR, nodes, "two_node: 1", "--output-dir /made"))
         .startsWith("1\n")
         .contains("fencing device", "--witness", SafeToRunTwice.OPTION, "not for signers");
     assertThat(folder.resolve("made")).doesNotExist();
 
-    assertThat(prepare(PAIR, nodes, "two_node: 1", "--output /made --without-fencing"))
+    assertThat(prepare(PAIR, nodes, "two_node: 1", "--output-dir /made --without-fencing"))
         .startsWith("0\n");
     assertThat(folder.resolve("made/cluster.yaml")).content().doesNotContain(SafeToRunTwice.OPTION);
   }
@@ -246,7 +246,7 @@ class MigrateCommandTest {
         end
         """);
     String cib = CIB.replace("mode\" value=\"false", "mode\" value=\"true");
-    assertThat(prepare(cib, "node {;name: a;ring0_addr: 127.0.0.1;}", "", "--output /made"))
+    assertThat(prepare(cib, "node {;name: a;ring0_addr: 127.0.0.1;}", "", "--output-dir /made"))
         .startsWith("0\n");
     assertThat(run("migrate import /cib.xml /made --rules /policy --site /made/a/site.yaml"))
         .startsWith("1\n")
@@ -325,7 +325,7 @@ class MigrateCommandTest {
         CIB.replace(
             "<!-- resources -->",
             "<primitive id=\"dlm\" class=\"ocf\" provider=\"test\" type=\"controld\"/>");
-    assertThat(prepare(dlm, NODE_A, "", "--output /made"))
+    assertThat(prepare(dlm, NODE_A, "", "--output-dir /made"))
         .startsWith("1\n")
         .contains("[needs-dlm]");
     assertThat(
@@ -333,7 +333,7 @@ class MigrateCommandTest {
                 CIB.replace("\"maintenance-mode\" value=\"false", "\"have-watchdog\" value=\"true"),
                 NODE_A,
                 "",
-                "--output /made"))
+                "--output-dir /made"))
         .startsWith("1\n")
         .contains("[needs-sbd]");
     assertThat(folder.resolve("made")).doesNotExist();
@@ -353,7 +353,7 @@ class MigrateCommandTest {
                 CIB.replace("<!-- resources -->", resources),
                 "",
                 "",
-                "--output /made --address a=10.1.1.1 --witness q=10.1.1.9"))
+                "--output-dir /made --address a=10.1.1.1 --witness q=10.1.1.9"))
         .startsWith("0\n")
         .contains("Drover has no access control lists", "booth");
     assertThat(read("made/a/site.yaml")).contains("10.1.1.1:7800", "10.1.1.9:7800", "far", "guest");
@@ -362,7 +362,7 @@ class MigrateCommandTest {
 
   @Test
   void carriesTheFinalStateOverAndBackAndRestoresIt() throws Exception {
-    assertThat(prepare(CIB, NODE_A, "", "--output /made"))
+    assertThat(prepare(CIB, NODE_A, "", "--output-dir /made"))
         .startsWith("0\n")
         .contains("the attribute master-web of a")
         .doesNotContain("found `web_REPL_INFO`");
@@ -410,7 +410,7 @@ class MigrateCommandTest {
           .contains("manages resources already");
 
       assertThat(run("cluster backup /saved.tar.gz" + site)).startsWith("0\n");
-      assertThat(run("migrate back --output /back" + site))
+      assertThat(run("migrate back --output-dir /back" + site))
           .startsWith("0\n")
           .doesNotContain("secret-file:");
       assertThat(cluster.status()).contains("in maintenance for a migration");
@@ -436,7 +436,7 @@ class MigrateCommandTest {
       assertThat(
               run("resource update web password=secret-file:/missing/web --force --site /ann.yaml"))
           .startsWith("0\n");
-      assertThat(run("migrate back --force --output /with-secret --site /ann.yaml"))
+      assertThat(run("migrate back --force --output-dir /with-secret --site /ann.yaml"))
           .startsWith("0\n")
           .contains("warning: `password` of web is a `secret-file:` value");
     }

@@ -61,7 +61,7 @@ abstract class ClusterCommandTestBase {
       "bob=127.0.0.1:7802",
       "--witness",
       "carol=[::1]",
-      "--agent",
+      "--worker",
       "box=box.example",
       "--days",
       "30",

@@ -10,18 +10,22 @@ import org.junit.jupiter.api.Test;
 
 /** Selects events by time, name and result. */
 class EventSelectionTest {
-  private static final String RECEIVED =
-      """
-      1 2026-03-01T03:00:00Z - web on pcmk1: start requested
-      2 2026-03-01T03:00:01Z ! web on pcmk1: start failed (exit 1, port 80 is in use)
-      3 2026-03-01T03:00:02Z - fence-pcmk1 on pcmk2: start succeeded
-      a second line, as the first release may send it
-      4 2026-03-01T03:00:03Z lost; from a leader of the first release""";
+  private static final List<ReceivedEvent> RECEIVED =
+      List.of(
+          event(1, false, "web on pcmk1: start requested"),
+          event(2, true, "web on pcmk1: start failed (exit 1, port 80 is in use)"),
+          event(3, false, "fence-pcmk1 on pcmk2: start succeeded"),
+          event(4, true, "quorum is lost"));
+
+  private static ReceivedEvent event(long index, boolean isProblem, String text) {
+    Instant time = Instant.parse("2026-03-01T03:00:00Z").plusSeconds(index - 1);
+    return new ReceivedEvent(index, time, isProblem, text, "");
+  }
 
   private static List<Long> select(String since, boolean onlyProblems, String... names) {
     EventSelection selection =
         new EventSelection(Instant.parse(since), List.of(names), onlyProblems);
-    return ReceivedEvent.parseAll(RECEIVED).stream()
+    return RECEIVED.stream()
         .filter(selection::includes)
         .map(ReceivedEvent::index)
         .toList();
@@ -44,13 +48,12 @@ class EventSelectionTest {
   void selectsProblems() {
     assertEquals(
         List.of(2L, 4L),
-        select("2026-01-01T00:00:00Z", true),
-        "an event of the first release may be a problem");
+        select("2026-01-01T00:00:00Z", true));
   }
 
   @Test
   void printsTextAndJson() {
-    ReceivedEvent event = ReceivedEvent.parseAll(RECEIVED).get(1);
+    ReceivedEvent event = RECEIVED.get(1);
     assertEquals(
         "2 2026-03-01T03:00:01.000Z web on pcmk1: start failed (exit 1, port 80 is in use)",
         event.toText());

@@ -1,5 +1,8 @@
 package dev.drover.daemon.diagnosis;
 
+import dev.drover.model.status.UnitStarter.Relation;
+import dev.drover.model.status.UnitStarter;
+import dev.drover.model.status.Autostarts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -75,7 +78,7 @@ class ClusterProblemFinderTest {
   private final List<FencingReportEntry> fencing = new ArrayList<>();
   private final Map<String, OtherNode> others = new HashMap<>();
   private final Map<String, NodeCondition> conditions = new HashMap<>();
-  private final Map<String, Set<String>> autostartedServices = new HashMap<>();
+  private final Map<String, Autostarts> autostartedServices = new HashMap<>();
   private String rulesProblem;
 
   @BeforeAll
@@ -587,12 +590,9 @@ class ClusterProblemFinderTest {
         """);
     autostartedServices.put(
         "a",
-        Set.of(
-            "validator.service RequiredBy proxy.service",
-            "validator.service WantedBy relay.service",
-            "docker.service TriggeredBy docker.socket"));
+        new Autostarts(List.of(), List.of(new UnitStarter("validator.service", Relation.REQUIRES, "proxy.service"), new UnitStarter("validator.service", Relation.WANTS, "relay.service"), new UnitStarter("docker.service", Relation.TRIGGERS, "docker.socket"))));
     assertProblems();
-    autostartedServices.put("b", Set.of("validator.service WantedBy exporter.service"));
+    autostartedServices.put("b", new Autostarts(List.of(), List.of(new UnitStarter("validator.service", Relation.WANTS, "exporter.service"))));
     assertProblems(
         "WARNING Peer: exporter.service (Wants=) can start Peer on b, even while it runs on another node. $ drover resource meta Peer x-drover-refuse-foreign-starts=true");
   }
@@ -619,12 +619,12 @@ class ClusterProblemFinderTest {
             agent: stonith:fence_acme
             parameters: {pcmk_host_list: "a,b"}
         """);
-    autostartedServices.put("a", Set.of("chrony.service"));
-    autostartedServices.put("b", Set.of("chrony.service", "validator.service"));
+    autostartedServices.put("a", new Autostarts(List.of("chrony.service"), List.of()));
+    autostartedServices.put("b", new Autostarts(List.of("chrony.service", "validator.service"), List.of()));
     assertProblems(
         "ERROR b: b starts Peer at boot, even while it runs on another node. $ ssh b systemctl disable validator");
-    autostartedServices.put("a", Set.of("haproxy.service", "removed.service"));
-    autostartedServices.put("b", Set.of("signer.service", "shop"));
+    autostartedServices.put("a", new Autostarts(List.of("haproxy.service", "removed.service"), List.of()));
+    autostartedServices.put("b", new Autostarts(List.of("signer.service", "shop"), List.of()));
     assertProblems(
         "ERROR a: a starts proxy at boot, even while it runs on another node. $ ssh a systemctl disable haproxy",
         "ERROR b: b starts shop at boot, even while it runs on another node. $ ssh b 'docker update --restart=no $(docker ps --all --quiet --filter label=com.docker.compose.project=shop)'",

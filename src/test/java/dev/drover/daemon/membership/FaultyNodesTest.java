@@ -78,7 +78,7 @@ class FaultyNodesTest {
   }
 
   @Test
-  void earlierReleaseEndsTheRestartLoop() {
+  void daemonThatDoesNotNameItselfEndsTheRestartLoop() {
     for (int round = 0; round < 3; round++) {
       nodes.heartbeatsChanged(PEER, true);
       nodes.daemonSeen(PEER, "daemon" + round, false);

@@ -18,20 +18,20 @@ class NodeProtocolVersionsTest {
 
   @Test
   void silentNodeCountsAsTheOldestSupportedRelease() {
-    assertFalse(versions.hasReportedOlder("dock", Capability.HANDOVER));
-    assertFalse(versions.isUnderstoodBy("dock", Capability.HANDOVER));
+    assertFalse(versions.hasReportedOlder("dock", Capability.TYPED_RESULTS));
+    assertFalse(versions.isUnderstoodBy("dock", Capability.TYPED_RESULTS));
     assertFalse(versions.isUnsupported("dock"));
     assertFalse(versions.hasReportedSupported("dock"));
-    assertTrue(versions.isUnderstoodBy("quay", Capability.HANDOVER));
+    assertTrue(versions.isUnderstoodBy("quay", Capability.TYPED_RESULTS));
   }
 
   @Test
   void warnsOnceOfAnUnsupportedMember() {
     versions.recordVersion("dock", logStatus("dock", MessageCodec.VERSION));
-    versions.recordVersion("dock", logStatus("dock", null));
+    versions.recordVersion("dock", logStatus("dock", 6));
     versions.recordVersion("dock", logStatus("dock", null));
     assertEquals(
-        List.of("dock runs an older release than 0.5.0, which is no longer supported"), warnings);
+        List.of("dock runs a release before 0.7.0, which is no longer supported"), warnings);
     assertTrue(versions.hasReportedOlder("dock", Capability.SUPPORTED_RELEASE));
   }
 

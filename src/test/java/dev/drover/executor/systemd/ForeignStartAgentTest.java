@@ -146,7 +146,7 @@ class ForeignStartAgentTest {
   @Test
   void dropInOfTheFormerReleaseIsNoLastingPermit() throws Exception {
     Path former =
-        Files.createDirectory(dropIns.resolve("a.service.d")).resolve(UnitGuards.FORMER_DROP_IN);
+        Files.createDirectory(dropIns.resolve("a.service.d")).resolve(UnitDropIns.FORMER_FILE_NAME);
     Files.createFile(former);
     run(Task.START);
     assertThat(former).doesNotExist();

@@ -1,5 +1,6 @@
 package dev.drover.executor.systemd;
 
+import dev.drover.model.status.UnitStarter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.executor.process.ProgramRunner;
@@ -38,7 +39,7 @@ class UnitStarterFinderTest {
     new UnitStarterFinder(systemctl)
         .find(List.of("peer.service"), Set.of(enabled), found::complete);
     return found.join().orElseThrow().stream()
-        .map(starter -> UnitStarter.parse(starter.toLine()).orElseThrow().describeStarter())
+        .map(UnitStarter::describeStarter)
         .toList();
   }
 

@@ -128,13 +128,6 @@ class AgentToolsTest {
         toolRunner.requests().stream().map(AgentToolsTest::describeRequest).toList());
   }
 
-  @Test
-  void eligibilityToolIsNotSupportedAfterADowngrade() throws Exception {
-    Path ask = toolRunner.programFolder().resolve("ask");
-    Files.writeString(ask, Files.readString(ask).replaceFirst("TOOLS_VERSION=.*", ""));
-
-    assertEquals(3, runTool("drover_eligibility -r db --query").exitCode());
-  }
 
   private static String describeRequest(Map<String, String> request) {
     return String.join(
@@ -301,11 +294,10 @@ class AgentToolsTest {
         "crm_attribute: the value has several lines: expected one\n", toolExit.errorOutput());
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"DROVER_TOOL_TIMEOUT", "DROVER_PATIENCE"})
-  void reportsMissingResponseAndDeletesRequest(String variable) throws Exception {
+  @Test
+ void reportsMissingResponseAndDeletesRequest() throws Exception {
     toolRunner.stopResponding();
-    Map<String, String> variables = Map.of(variable, "1");
+    Map<String, String> variables = Map.of("DROVER_TOOL_TIMEOUT", "1");
     AgentToolRunner.ToolExit toolExit = toolRunner.run(variables, "crm_attribute", "-n", "x", "-G");
     assertEquals(124, toolExit.exitCode());
     assertEquals(

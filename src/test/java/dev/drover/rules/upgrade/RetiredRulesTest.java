@@ -6,7 +6,6 @@ import dev.drover.cli.Drover;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.levels.TestLevel;
 import dev.drover.rules.RuleEngine;
-import dev.drover.rules.compiler.FormerNameFormatter;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.EarlierCopy;
 import dev.drover.rules.source.Policy;
@@ -209,11 +208,6 @@ class RetiredRulesTest {
     assertThat(names(policyThatDisables(RETIRED).extend(recorded, problem -> {}))).isEmpty();
   }
 
-  @Test
-  void reasonAlsoQuotesTheRetiredRule() {
-    assertThat(new FormerNameFormatter().inAllForms("OwnTaskOrder[firstTask=stop]: " + SUCCESSOR))
-        .anyMatch(reason -> reason.endsWith(": " + RETIRED));
-  }
 
   private static Policy policyThatDisables(String rule) {
     return StoredRules.ofFiles(Map.of("policy.yaml", "disable: [\"" + rule + "\"]"))

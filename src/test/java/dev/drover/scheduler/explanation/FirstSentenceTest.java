@@ -270,16 +270,6 @@ class FirstSentenceTest {
         .doesNotContain("stonith confirm");
   }
 
-  @Test
-  void expectationsStillFindTheFormerSentences() {
-    assertThat(explanationOf("replica-is-too-far-behind").sentencesAbout("vip"))
-        .contains(
-            "vip does not run: n1 is offline, and the promoted instance of db, which must be on the same node, does not run.");
-    assertThat(explanationOf("device-lists-other-names").sentencesAbout("web"))
-        .contains("web does not run yet: n1 has to be fenced first, which has failed 2 times.");
-    assertThat(explanationOf("ping-is-lost-on-all-nodes").sentencesAbout("web"))
-        .contains("web does not run: the constraint `needs-gateway-rule` bans it from n1 and n2.");
-  }
 
   @Test
   void namesTheRuleOfAPolicyAndTheEndOfItsWait() {

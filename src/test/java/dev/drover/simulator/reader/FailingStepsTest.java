@@ -53,7 +53,7 @@ class FailingStepsTest {
   void everyStepThatChecksSomethingHasFailed() {
     Set<Sentence> failed = failedSentences();
     assertThat(
-            FeatureSentences.shipped().allWordings().stream()
+            FeatureSentences.shipped().all().stream()
                 .filter(
                     each ->
                         each.kind() == SentenceKind.EXPECTATION
@@ -119,7 +119,7 @@ class FailingStepsTest {
         .map(line -> feature.lines().get(line - 1).strip().split(" ", 2)[1])
         .flatMap(
             text ->
-                FeatureSentences.shipped().allWordings().stream()
+                FeatureSentences.shipped().all().stream()
                     .filter(each -> each.expression().match(text) != null)
                     .limit(1))
         .collect(Collectors.toSet());

@@ -29,30 +29,11 @@ class FeatureSentencesTest {
     return SENTENCES.translate(text, TextPosition.START, attachedText, problems).isPresent();
   }
 
+
   /** Users' feature files contain these steps. */
   @Test
-  void everyStepOfFirstReleaseIsKnown() throws IOException, InputException {
-    List<String> unknown = new ArrayList<>();
-    for (String step : Files.readAllLines(Path.of("src/test/resources/formats/steps-1.txt"))) {
-      String text =
-          step.replace("{string}", "\"a\"")
-              .replace("{word}", "monitor")
-              .replace("{int}", "2")
-              .replace("{action}", "started")
-              .replace("{condition}", "in standby")
-              .replace("(s)", "s");
-      YamlNode cluster =
-          step.equals("the cluster") ? SentenceParameter.scalar("", TextPosition.START) : null;
-      if (!isKnown(text, cluster)) {
-        unknown.add(step);
-      }
-    }
-    assertEquals(List.of(), unknown);
-  }
-
-  @Test
-  void everyStepOfSecondReleaseIsKnown() throws IOException {
-    List<String> steps = Files.readAllLines(Path.of("src/test/resources/formats/steps-2.txt"));
+  void everyStepOfTheLastReleaseIsKnown() throws IOException {
+    List<String> steps = Files.readAllLines(Path.of("src/test/resources/formats/documented-steps.txt"));
     assertEquals(List.of(), steps.stream().filter(step -> !SENTENCES.isKnown(step)).toList());
   }
 

@@ -1,5 +1,8 @@
 package dev.drover.daemon.command.agents;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+import dev.drover.protocol.ResponseData;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.command.TransientAttributeUpdates;
@@ -126,18 +129,18 @@ public final class AgentAttributeHandler {
   void listValues(ListAttributeValues command, AgentQuery request) {
     String name = command.name();
     StringJoiner joiner = new StringJoiner("\n");
-    for (NodeState node : request.state().status().nodes()) {
-      String value = request.latestValues().apply(node.name()).get(name);
+ Map<String, String> values = new LinkedHashMap<>();
+ for (NodeState node : request.state().status().nodes()) {
+ String value = request.latestValues().apply(node.name()).get(name);
       if (value != null) {
         joiner.add("name=\"%s\" host=\"%s\" value=\"%s\"".formatted(name, node.name(), value));
+ values.put(node.name(), value);
       }
     }
-    String lines = joiner.toString();
-    request.respond(
-        lines.isEmpty()
+    request.respond(values.isEmpty()
             ? CommandResponse.of(
                 AgentToolResponse.NO_SUCH, "`" + name + "` has no value on any node")
-            : CommandResponse.ok(lines));
+            : CommandResponse.ok(joiner.toString()).withData(ResponseData.ofValuesByNode(values)));
   }
 
   void showWhetherShared(IsAttributeShared command, AgentQuery request) {

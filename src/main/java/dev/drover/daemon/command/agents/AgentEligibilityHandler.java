@@ -48,7 +48,7 @@ public final class AgentEligibilityHandler {
     List<String> words = new ArrayList<>();
     words.add(EligibilityRecord.of(view.snapshot().overrides(), query.primitive()).version());
     words.addAll(IneligibilityAttribute.findMarkedNodes(configuration, query.primitive()));
-    request.respond(findOlderMembers().orElse(CommandResponse.ok(String.join(" ", words))));
+    request.respond(CommandResponse.ok(String.join(" ", words)));
   }
 
   /** Replaces the marks or deletes the record, and responds once that is committed and applied. */
@@ -63,8 +63,7 @@ public final class AgentEligibilityHandler {
 
     EligibilityRecord record = EligibilityRecord.of(stored.snapshot().overrides(), primitive);
     Optional<CommandResponse> answer =
-        findOlderMembers()
-            .or(() -> findUnknownMembers(record))
+        stored.versions().findRefusal(context.site().memberNames()).map(CommandResponse::rejected)
             .or(() -> findPendingChange(primitive))
             .or(() -> findWrongRole(primitive, request))
             .or(() -> compareVersions(command, record));
@@ -94,36 +93,12 @@ public final class AgentEligibilityHandler {
         });
   }
 
-  /** As the leader, such a member would promote a marked node, and it ignores conditions. */
-  private Optional<CommandResponse> findOlderMembers() {
-    List<String> older =
-        context.site().memberNames().stream()
-            .filter(member -> stored.versions().hasReportedOlder(member, Capability.ELIGIBILITY))
-            .toList();
-    return notSupportedBy(older, "an earlier release");
-  }
 
-  /** A member that is off does not keep an existing record from changing. */
-  private Optional<CommandResponse> findUnknownMembers(EligibilityRecord record) {
-    return record.exists()
-        ? Optional.empty()
-        : notSupportedBy(
-            stored.versions().nodesBefore(Capability.ELIGIBILITY, context.site().memberNames()),
-            "a release that is not known yet");
-  }
 
-  private static Optional<CommandResponse> notSupportedBy(List<String> members, String release) {
-    return members.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            CommandResponse.of(
-                AgentToolResponse.NOT_SUPPORTED,
-                ProblemText.namesWith(members, "runs ", "run ") + release));
-  }
 
   /**
    * Lets the sender repeat a write until the outcome of an earlier one is known. So the log rarely
-   * gets a write that must be rejected, and that a member would apply after its downgrade.
+   * gets a write that must be rejected.
    */
   private Optional<CommandResponse> findPendingChange(String primitive) {
     return pendingWrites.contains(primitive) || keeper.isWriting()

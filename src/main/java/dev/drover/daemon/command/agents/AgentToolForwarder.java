@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.agents;
 
+import dev.drover.protocol.TypedResults;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.DaemonStatistics;
 import dev.drover.daemon.core.NodeContext;
@@ -224,12 +225,7 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
     private void responseReceived(CommandResponse response) {
       boolean isFromLeader = response.exitCode() != CommandResponse.UNAVAILABLE;
       recordResponse(isFromLeader);
-      if (concernsEligibility() && response.result().isUnknownCommand()) {
-        finish(
-            new AgentToolResponse(
-                AgentToolResponse.NOT_SUPPORTED, "the leader runs an earlier release"));
-        return;
-      }
+      
       if (isFromLeader) {
         if (isDeferred && response.exitCode() != AgentToolResponse.OK) {
           daemonLogger.warn(
@@ -267,7 +263,9 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
     }
 
     private void finish(CommandResponse response) {
-      finish(new AgentToolResponse(response.exitCode(), response.text()));
+      boolean hasValues = response.succeeded() && AgentToolRequests.LIST_VALUES.equals(arguments.get("do"));
+      Map<String, String> values = hasValues ? TypedResults.valuesByNodeIn(response) : Map.of();
+      finish(new AgentToolResponse(response.exitCode(), response.text(), values));
     }
 
     private void finish(AgentToolResponse response) {

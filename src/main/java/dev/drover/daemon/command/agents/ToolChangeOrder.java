@@ -36,7 +36,7 @@ final class ToolChangeOrder {
     }
   }
 
-  /** Returns false if a later attempt of the node has arrived. Older releases send no numbers. */
+  /** Returns false if a later attempt of the node has arrived. Queries have no numbers. */
   boolean accept(String node, CommandArguments arguments) {
     String sequence = arguments.get(SEQUENCE);
     if (sequence == null) {

@@ -6,7 +6,7 @@ import dev.drover.change.OperatingSettings;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.RequiredRoles;
 import dev.drover.daemon.command.StoredConfiguration;
-import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
+import dev.drover.daemon.command.check.ClusterFileCheck;
 import dev.drover.daemon.command.check.DroppedNodeCheck;
 import dev.drover.daemon.command.check.HandoverCheck;
 import dev.drover.daemon.command.check.NewSettingsCheck;
@@ -51,12 +51,10 @@ import java.util.stream.Collectors;
 public final class ConfigurationCommandHandler {
   private static final String HEADING = "Overrides set by commands:";
 
-  /** Clients of 0.2.0 find the comment by this heading. */
-  private static final String PARSED_HEADING = "Beside this file, by commands:";
 
   private final NodeContext context;
   private final StoredConfiguration stored;
-  private final ClusterFileCompatibilityCheck compatibilityCheck;
+  private final ClusterFileCheck fileCheck;
   private final WatchdogLevelCheck watchdogLevelCheck;
   private final LeadershipManager leadership;
   private final PrivateParameterSurvey privateParameters;
@@ -67,7 +65,7 @@ public final class ConfigurationCommandHandler {
   public ConfigurationCommandHandler(
       NodeContext context,
       StoredConfiguration stored,
-      ClusterFileCompatibilityCheck compatibilityCheck,
+      ClusterFileCheck fileCheck,
       WatchdogLevelCheck watchdogLevelCheck,
       LeadershipManager leadership,
       PrivateParameterSurvey privateParameters,
@@ -76,7 +74,7 @@ public final class ConfigurationCommandHandler {
       MigrationHandler migration) {
     this.context = context;
     this.stored = stored;
-    this.compatibilityCheck = compatibilityCheck;
+    this.fileCheck = fileCheck;
     this.watchdogLevelCheck = watchdogLevelCheck;
     this.leadership = leadership;
     this.privateParameters = privateParameters;
@@ -87,10 +85,10 @@ public final class ConfigurationCommandHandler {
 
   public void show(ShowConfiguration command, LeaderCommandContext request) {
     ClusterStateSnapshot snapshot = stored.snapshot();
-    String text = format(snapshot, command);
+    String text = format(snapshot);
     List<ConfigurationOverride> overrides =
         snapshot.overrides().stream().map(ConfigurationOverride::withoutSecret).toList();
-    int commentLength = overrides.isEmpty() ? 0 : comment(snapshot, command).length();
+    int commentLength = overrides.isEmpty() ? 0 : comment(snapshot).length();
     request.respond(
         new ConfigurationState(snapshot.configurationIndex(), commentLength, overrides)
             .toResponse(text));
@@ -190,16 +188,12 @@ public final class ConfigurationCommandHandler {
                 () ->
                     HandoverCheck.findProblem(
                         next,
-                        request.state().configuration(),
-                        context.site().memberNames(),
-                        stored.versions()))
+                        request.state().configuration()))
             .or(
                 () ->
                     ValidatorKeyCheck.findProblem(
                         next,
-                        request.state().configuration(),
-                        context.site().memberNames(),
-                        stored.versions()));
+                        request.state().configuration()));
     if (problem.isPresent()) {
       throw new IllegalArgumentException(problem.get());
     }
@@ -213,7 +207,7 @@ public final class ConfigurationCommandHandler {
 
   private Configuration read(ConfigurationFile file) {
     Configuration configuration = stored.read(file.name(), file.text());
-    compatibilityCheck.check(file.name(), file.text());
+    fileCheck.check(file.name(), file.text());
     ReplicatedState.View present = stored.replicatedState().current();
     new RemoteNodeCheck(
             context.site().memberNames(),
@@ -227,10 +221,8 @@ public final class ConfigurationCommandHandler {
       NewSettingsCheck.check(file.name(), configuration, present.state().configuration());
     }
     checkLevels(file, configuration);
-    compatibilityCheck.checkAddedFormerNames(file.name(), file.text(), present.snapshot());
-    compatibilityCheck.checkAddedOptions(
+    fileCheck.checkAddedOptions(
         file.name(), configuration, present.state().configuration());
-    compatibilityCheck.checkAddedKeysOfChecks(file.name(), file.text(), present.snapshot());
     return configuration;
   }
 
@@ -306,7 +298,7 @@ public final class ConfigurationCommandHandler {
   }
 
   /** Returns the file with the comments. The result can be applied again. */
-  public static String format(ClusterStateSnapshot snapshot, ShowConfiguration command) {
+  public static String format(ClusterStateSnapshot snapshot) {
     if (snapshot.overrides().isEmpty()) {
       return snapshot.configurationText();
     }
@@ -314,27 +306,26 @@ public final class ConfigurationCommandHandler {
         snapshot.configurationText().isEmpty() || snapshot.configurationText().endsWith("\n")
             ? ""
             : "\n";
-    return snapshot.configurationText() + separator + comment(snapshot, command);
+    return snapshot.configurationText() + separator + comment(snapshot);
   }
 
-  private static String comment(ClusterStateSnapshot snapshot, ShowConfiguration command) {
-    String heading = command.isForDisplay() ? HEADING : PARSED_HEADING;
+  private static String comment(ClusterStateSnapshot snapshot) {
     List<String> lines =
         snapshot.overrides().stream().map(ConfigurationOverride::describeWithSecrets).toList();
     return ConfigurationTextReader.isCibName(snapshot.configurationName())
-        ? xmlComment(heading, lines)
-        : yamlComment(heading, lines);
+        ? xmlComment(lines)
+        : yamlComment(lines);
   }
 
-  private static String yamlComment(String heading, List<String> lines) {
+  private static String yamlComment(List<String> lines) {
     return "# "
-        + heading
+        + HEADING
         + lines.stream().map(line -> "\n# - " + line).collect(Collectors.joining());
   }
 
-  private static String xmlComment(String heading, List<String> lines) {
+  private static String xmlComment(List<String> lines) {
     String all = lines.stream().map(line -> "\n  " + line).collect(Collectors.joining());
     // XML comments must not contain two hyphens in a row.
-    return "<!-- " + heading + all.replaceAll("-(?=-|$)", "- ") + "\n-->";
+    return "<!-- " + HEADING + all.replaceAll("-(?=-|$)", "- ") + "\n-->";
   }
 }

@@ -45,6 +45,7 @@ public final class RestartHandler {
   }
 
   public void begin(BeginRestart command, LeaderCommandContext request) {
+    stored.versions().requireSupported(context.site().memberNames());
     Instant end = context.monotonicClock().instant().plus(ReadinessHandler.TIME_LIMIT);
     LiveCluster cluster =
         reader
@@ -68,18 +69,9 @@ public final class RestartHandler {
         request.respond());
   }
 
-  /**
-   * A client first asks this to find out whether it may begin. An older leader would leave the ban
-   * of a step behind, which could stop the primary when this release leads again.
-   */
+  /** Responds with the progress of a restart. */
   public void show(ShowRestart command, LeaderCommandContext request) {
-    boolean hasOlderMember =
-        context.site().memberNames().stream()
-            .anyMatch(name -> stored.versions().hasReportedOlder(name, Capability.ROLLING_RESTART));
-    if (hasOlderMember) {
-      request.reject("a member runs an earlier release, which cannot continue a restart");
-      return;
-    }
+    
     request.respond(JsonResponse.of(finisher.progressOf(command.id())));
   }
 

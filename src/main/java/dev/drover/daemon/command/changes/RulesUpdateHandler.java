@@ -16,7 +16,6 @@ import dev.drover.daemon.rules.RulesTrial;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.MemberRequest.CompileRules;
 import dev.drover.protocol.OperatorRequest.ApplyRules;
-import dev.drover.protocol.OperatorRequest.CheckPolicySupport;
 import dev.drover.protocol.OperatorRequest.PreviewRules;
 import dev.drover.state.LogEntry;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -93,10 +92,6 @@ public final class RulesUpdateHandler {
         problem -> request.respond(CommandResponse.invalid(problem)));
   }
 
-  /** Answers clients of earlier releases, which ask this before they send a policy. */
-  public void checkPolicySupport(CheckPolicySupport command, LeaderCommandContext request) {
-    request.respond(rejectIfMemberIsTooOld().orElse(CommandResponse.ok("")));
-  }
 
   private Optional<CommandResponse> rejectIfMemberIsTooOld() {
     return protocolVersions

@@ -265,8 +265,7 @@ public final class SwitchoverFinisher {
   private SwitchoverPolicy createPolicy() {
     Map<String, String> files = rules.filesForReports();
     return new SwitchoverPolicy(
-        (checks, facts) -> diagnosis.judgeSwitchover(files, checks, facts),
-        stored.versions().nodesBefore(Capability.SWITCHOVER_RETURN, context.site().memberNames()));
+        (checks, facts) -> diagnosis.judgeSwitchover(files, checks, facts));
   }
 
   private Instant now() {

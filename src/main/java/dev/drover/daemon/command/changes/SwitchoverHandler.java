@@ -76,7 +76,7 @@ public final class SwitchoverHandler {
           } else if (verdict instanceof Accepted accepted) {
             askEndpoints(
                 command,
-                warnIfNoReturn(accepted),
+                accepted,
                 request,
                 asked ->
                     whenChainAdvances(
@@ -112,15 +112,6 @@ public final class SwitchoverHandler {
     }
   }
 
-  private Accepted warnIfNoReturn(Accepted accepted) {
-    List<String> older =
-        stored.versions().nodesBefore(Capability.SWITCHOVER_RETURN, context.site().memberNames());
-    return older.isEmpty() || accepted.overrides().isEmpty()
-        ? accepted
-        : accepted.withWarning(
-            "the service does not return if it fails, because %s runs an older release, or has not reported its release yet"
-                .formatted(older.get(0)));
-  }
 
   /** Notes which parts answer other nodes now. Only their silence afterwards is a failure. */
   private void askEndpoints(

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Rejects options about a validator's key that are invalid, or that a node would disregard. */
+/** Rejects options about a validator's key that are invalid. */
 public final class ValidatorKeyCheck {
   private ValidatorKeyCheck() {}
 
@@ -24,18 +24,11 @@ public final class ValidatorKeyCheck {
    */
   public static Optional<String> findProblem(
       Configuration next,
-      Configuration present,
-      List<String> members,
-      NodeProtocolVersions versions) {
+      Configuration present) {
     List<String> knownMistakes = describeMistakes(present);
     return describeMistakes(next).stream()
         .filter(mistake -> !knownMistakes.contains(mistake))
-        .findFirst()
-        .or(
-            () ->
-                namesKey(next) && !namesKey(present)
-                    ? findOlderNodes(next, members, versions)
-                    : Optional.empty());
+        .findFirst();
   }
 
   private static List<String> describeMistakes(Configuration configuration) {
@@ -54,21 +47,5 @@ public final class ValidatorKeyCheck {
         .formatted(mistake.option(), signer.resource(), mistake.expected());
   }
 
-  private static boolean namesKey(Configuration configuration) {
-    return SignerConfig.in(configuration).stream().anyMatch(signer -> signer.key().isConfigured());
-  }
 
-  private static Optional<String> findOlderNodes(
-      Configuration configuration, List<String> members, NodeProtocolVersions versions) {
-    Set<String> older = new TreeSet<>(versions.nodesBefore(Capability.VALIDATOR_KEY, members));
-    configuration.nodes().stream()
-        .map(NodeConfig::name)
-        .filter(node -> versions.hasReportedOlder(node, Capability.VALIDATOR_KEY))
-        .forEach(older::add);
-    return older.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "found `%s`, but %s runs an older release that would disregard it, or has not reported its release yet%nhint: start or upgrade every node first"
-                .formatted(ValidatorKey.ADDRESS, String.join(", ", older)));
-  }
 }

@@ -1,5 +1,8 @@
 package dev.drover.daemon.command.reports;
 
+import dev.drover.protocol.ResponseData;
+import dev.drover.protocol.ReportedEvent;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
 import dev.drover.state.ClusterStateSnapshot.ClusterEvent;
 import dev.drover.state.EventRetention;
@@ -13,12 +16,12 @@ public final class EventFormatter {
   private EventFormatter() {}
 
   /**
-   * Formats each event as {@code INDEX TIME LINE}. A line marks where events may be missing. On
+   * Responds with the events, and with one more where some may be missing. The text has each as {@code INDEX TIME LINE}. On
    * request, a mark follows the time: {@code !} for a problem, else {@code -}, and then the author.
    *
    * @param kept all events that are kept, the oldest first
    */
-  public static String formatSince(List<ClusterEvent> kept, ShowEvents request) {
+  public static CommandResponse toResponse(List<ClusterEvent> kept, ShowEvents request) {
     List<ClusterEvent> events = new ArrayList<>(kept);
     int cut = kept.size() - EventRetention.MAX_EVENTS;
     if (cut >= 0) {
@@ -28,26 +31,28 @@ public final class EventFormatter {
       ClusterEvent next = kept.get(cut);
       events.add(cut, new ClusterEvent(next.index(), next.time(), notice, true, null, null, null));
     }
-    return events.stream()
-        .filter(event -> event.index() > request.afterIndex())
-        .map(event -> format(event, request))
-        .collect(Collectors.joining("\n"));
+    List<ReportedEvent> reported =
+        events.stream()
+            .filter(event -> event.index() > request.afterIndex())
+            .map(event -> toReported(event, request))
+            .toList();
+    String text = reported.stream().map(event -> format(event, request)).collect(Collectors.joining("\n"));
+    return CommandResponse.ok(text).withData(ResponseData.ofEvents(reported));
   }
 
-  /** An event of an older release counts as a problem, because it may be one. */
-  private static String format(ClusterEvent event, ShowEvents request) {
-    String mark = Boolean.FALSE.equals(event.problem()) ? "-" : "!";
-    String author = request.hasAuthors() && event.author() != null ? event.author() : "";
+  /** An event in the data of an older release counts as a problem, because it may be one. */
+  private static ReportedEvent toReported(ClusterEvent event, ShowEvents request) {
+    String text = event.text().replaceAll("\\s*\n\\s*", "; ");
     ClusterEvent.Repetition folded = event.repetition();
-    return event.index()
-        + " "
-        + Instant.ofEpochMilli(event.time())
-        + " "
-        + (request.isMarked() ? mark + author + " " : "")
-        + event.text().replaceAll("\\s*\n\\s*", "; ")
-        + (folded == null || folded.count() == 1
-            ? ""
-            : " (%d times since %s)"
-                .formatted(folded.count(), Instant.ofEpochMilli(folded.since())));
+    if (folded != null && folded.count() != 1) {
+      text += " (%d times since %s)".formatted(folded.count(), Instant.ofEpochMilli(folded.since()));
+    }
+    String author = request.hasAuthors() && event.author() != null ? event.author() : "";
+    return new ReportedEvent(event.index(), event.time(), !Boolean.FALSE.equals(event.problem()), text, author);
+  }
+
+  private static String format(ReportedEvent event, ShowEvents request) {
+    String mark = request.isMarked() ? (event.isProblem() ? "!" : "-") + event.author() + " " : "";
+    return event.index() + " " + Instant.ofEpochMilli(event.time()) + " " + mark + event.text();
   }
 }

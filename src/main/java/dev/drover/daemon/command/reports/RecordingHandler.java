@@ -167,11 +167,7 @@ public final class RecordingHandler {
 
   private void answer(
       String member, CommandRequest request, Consumer<CommandResponse> respond, Query query) {
-    if (!member.equals(context.node())) {
-      // A member of an older release forwards the commands that it does not know to the leader.
-      respond.accept(CommandResponse.unknown(request.command()));
-      return;
-    }
+    
     thread.answer(
         () -> {
           try {

@@ -26,7 +26,7 @@ import dev.drover.daemon.command.changes.SwitchoverFinisher;
 import dev.drover.daemon.command.changes.SwitchoverHandler;
 import dev.drover.daemon.command.changes.TicketCommandHandler;
 import dev.drover.daemon.command.changes.VerificationHandler;
-import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
+import dev.drover.daemon.command.check.ClusterFileCheck;
 import dev.drover.daemon.command.check.WatchdogLevelCheck;
 import dev.drover.daemon.command.nodes.FencingConfirmationHandler;
 import dev.drover.daemon.command.nodes.FencingRequestHandler;
@@ -164,7 +164,7 @@ final class CommandHandlers {
         new ConfigurationCommandHandler(
             context,
             stored,
-            new ClusterFileCompatibilityCheck(() -> context.site().memberNames(), versions),
+            new ClusterFileCheck(() -> context.site().memberNames(), versions),
             new WatchdogLevelCheck(context),
             leadership,
             privateParameters,
@@ -219,8 +219,7 @@ final class CommandHandlers {
   }
 
   void showEvents(ShowEvents command, LeaderCommandContext request) {
-    request.respondOk(
-        EventFormatter.formatSince(replicatedState.current().snapshot().events(), command));
+    request.respond(EventFormatter.toResponse(replicatedState.current().snapshot().events(), command));
   }
 
   void answerMember(CommandRequest command, Consumer<CommandResponse> respond) {
@@ -255,8 +254,7 @@ final class CommandHandlers {
   private void showCondition(Consumer<CommandResponse> respond) {
     NodeCondition condition = localNode.condition().get();
     var data =
-        new ResponseData(
-            null, null, null, false, null, NodeCondition.RELEASE, condition.disabledUnit());
+        ResponseData.ofDaemon(NodeCondition.RELEASE, condition.disabledUnit());
     respond.accept(CommandResponse.ok(condition.toText()).withData(data));
   }
 

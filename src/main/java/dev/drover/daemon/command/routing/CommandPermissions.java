@@ -23,8 +23,7 @@ final class CommandPermissions {
   static final String APPLY_RESOURCE_STATES = "config-apply-states";
 
   /**
-   * What stands in for a command of operators with fewer rights. Leaders of older releases do not
-   * know these commands, so they reject them.
+   * What stands in for a command of operators with fewer rights.
    */
   private static final Map<OperatorRole, Map<String, String>> SUBSTITUTES =
       Map.of(

@@ -17,7 +17,6 @@ import dev.drover.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.protocol.OperatorRequest.CancelNodeChange;
 import dev.drover.protocol.OperatorRequest.ChangeLocation;
 import dev.drover.protocol.OperatorRequest.ChangeNodes;
-import dev.drover.protocol.OperatorRequest.CheckPolicySupport;
 import dev.drover.protocol.OperatorRequest.CleanUpResource;
 import dev.drover.protocol.OperatorRequest.ConfirmConfigurationIndex;
 import dev.drover.protocol.OperatorRequest.ConfirmPoweredOff;
@@ -194,7 +193,6 @@ final class CommandTable {
     onLeader(SetTicket.class, ADMINISTER, all -> all.tickets::set);
     onLeader(PreviewRules.VERB, ADMINISTER, PreviewRules::read, all -> all.rulesUpdate::preview);
     onLeader(ApplyRules.VERB, ADMINISTER, ApplyRules::read, all -> all.rulesUpdate::apply);
-    onLeader(CheckPolicySupport.class, ADMINISTER, all -> all.rulesUpdate::checkPolicySupport);
     onLeader(ShowState.class, OPERATE, all -> all.exporter::show);
     onLeader(ExportState.class, ADMINISTER, all -> all.exporter::export);
     onLeader(

@@ -1,11 +1,13 @@
 package dev.drover.daemon.command.surveys;
 
+import dev.drover.model.status.Autostarts;
+import dev.drover.protocol.TypedResults;
 import dev.drover.daemon.command.surveys.NodeSurvey.Question;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.diagnosis.SingleNodeServices;
 import dev.drover.daemon.diagnosis.UnitStarters;
-import dev.drover.executor.systemd.UnitStarter;
+import dev.drover.model.status.UnitStarter;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.fact.StartedByOtherUnit;
@@ -36,7 +38,7 @@ final class AutostartCollector {
   private final NodeSurvey survey;
 
   /** The last answer of each node, which also counts while the node is down. */
-  private final Map<String, Set<String>> autostartedServices = new HashMap<>();
+  private final Map<String, Autostarts> autostartedServices = new HashMap<>();
 
   private List<Question> lastQuestions = List.of();
   private int skippedCount;
@@ -62,10 +64,7 @@ final class AutostartCollector {
     observations.askAboutBoot(services);
     List<Question> questions = observations.questions();
     autostartedServices.replaceAll(
-        (node, found) ->
-            found.stream()
-                .filter(line -> services.contains(serviceOf(line)))
-                .collect(Collectors.toUnmodifiableSet()));
+        (node, found) -> found.limitedTo(services));
     boolean isWrong =
         !SingleNodeServices.startedAtBoot(configuration, autostartedServices).isEmpty()
             || starters.find(autostartedServices).stream().anyMatch(StartedByOtherUnit::runsOnce);
@@ -84,19 +83,13 @@ final class AutostartCollector {
         responses ->
             responses.forEach(
                 (question, response) ->
-                    autostartedServices.put(question.node(), readServices(response))));
+                    autostartedServices.put(question.node(), TypedResults.autostartsIn(response))));
   }
 
-  private static String serviceOf(String line) {
-    return UnitStarter.parse(line).map(UnitStarter::unit).orElse(line);
-  }
 
-  private static Set<String> readServices(CommandResponse response) {
-    return response.text().lines().collect(Collectors.toUnmodifiableSet());
-  }
 
-  /** Returns the lines of the last answer of each node. */
-  Map<String, Set<String>> autostartedServices() {
+  /** Returns the last answer of each node. */
+  Map<String, Autostarts> autostartedServices() {
     return Map.copyOf(autostartedServices);
   }
 }

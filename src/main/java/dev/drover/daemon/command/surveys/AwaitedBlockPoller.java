@@ -38,7 +38,7 @@ public final class AwaitedBlockPoller {
     for (HandoverWait wait : leader.handoverWaits()) {
       if (wait.endedAt() != null
           && !wait.isOverdue(context.clock().instant())
-          && canAsk(wait.node())) {
+          && dependencies.membership().reachableNodes().contains(wait.node())) {
         SignerConfig.in(leader.state().configuration()).stream()
             .filter(signer -> signer.resource().equals(wait.resource()))
             .forEach(
@@ -47,13 +47,6 @@ public final class AwaitedBlockPoller {
     }
   }
 
-  private boolean canAsk(String node) {
-    return dependencies.membership().reachableNodes().contains(node)
-        && dependencies
-            .messaging()
-            .protocolVersions()
-            .isUnderstoodBy(node, Capability.EXTRA_BLOCK_READS);
-  }
 
   private void send(String node, MemberRequest request) {
     dependencies

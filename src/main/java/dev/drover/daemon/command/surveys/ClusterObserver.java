@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.surveys;
 
+import dev.drover.model.status.Autostarts;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.core.LostNodeMarker;
@@ -103,7 +104,7 @@ public final class ClusterObserver {
   }
 
   /**
-   * Has the leader add events about failed disks, and about members without a vote or the handover.
+   * Has the leader add events about failed disks, members without a vote, and unsupported nodes.
    */
   private void reportMemberFaults() {
     ActiveLeader leader = dependencies.leadershipManager().activeLeader();
@@ -118,20 +119,17 @@ public final class ClusterObserver {
       for (String node : votes().withoutVote()) {
         faults.put(node + ": has no vote", node + ": has a vote again");
       }
-      for (ClusterProblem older : findMembersWithoutHandover(leader.clusterController().state())) {
+      for (ClusterProblem older : findUnsupportedNodes()) {
         faults.put(
-            older.subject() + ": runs a release without the handover",
-            older.subject() + ": no longer endangers a handover");
+            older.subject() + ": runs an unsupported release",
+            older.subject() + ": runs a supported release again");
       }
       leader.faultsObserved(faults);
     }
   }
 
-  private List<ClusterProblem> findMembersWithoutHandover(ClusterState state) {
-    return HandoverProblems.findOlderMembers(
-        state.configuration(),
-        context.site().memberNames(),
-        dependencies.messaging().protocolVersions());
+  private List<ClusterProblem> findUnsupportedNodes() {
+    return dependencies.messaging().protocolVersions().findUnsupported(context.site().nodeList().names());
   }
 
   /** Returns what this member knows now, whether it leads or not. */
@@ -174,14 +172,14 @@ public final class ClusterObserver {
     List<OtherNode> otherNodes = otherNodes();
     NodeHosts hosts = NodeHosts.of(context.site());
     Map<String, NodeCondition> otherConditions = conditions.others();
-    Map<String, Set<String>> autostartedServices = autostartCollector.autostartedServices();
+    Map<String, Autostarts> autostartedServices = autostartCollector.autostartedServices();
     String rulesProblem = dependencies.rules().problem();
     Map<String, String> storedRules = replicatedState.current().snapshot().rules();
     Map<String, String> rulesInUse = dependencies.rules().filesForReports();
     List<ClusterProblem> otherProblems = new ArrayList<>();
     dependencies.nodeListUpdater().describeChange().ifPresent(otherProblems::add);
     dependencies.membership().nodeTimeout().advice().ifPresent(otherProblems::add);
-    otherProblems.addAll(findMembersWithoutHandover(state));
+    otherProblems.addAll(findUnsupportedNodes());
     otherProblems.addAll(
         HandoverProblems.findMissingRules(state.configuration(), new StoredRules(storedRules)));
     otherProblems.addAll(

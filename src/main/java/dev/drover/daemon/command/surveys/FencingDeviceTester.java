@@ -57,7 +57,7 @@ public final class FencingDeviceTester {
     String leader =
         leadership.activeLeader() == null ? leadership.reachableLeader() : context.node();
     if (leader == null
-        || messaging.protocolVersions().hasReportedOlder(leader, Capability.EXAMINATION)) {
+        ) {
       then.accept("");
       return;
     }

@@ -1,5 +1,7 @@
 package dev.drover.daemon.command.surveys;
 
+import dev.drover.protocol.TypedResults;
+import dev.drover.model.status.Autostarts;
 import dev.drover.change.ObservationCollector;
 import dev.drover.daemon.command.surveys.NodeSurvey.Question;
 import dev.drover.daemon.diagnosis.SingleNodeServices;
@@ -174,7 +176,7 @@ public final class ObservationSurvey {
     }
     if (!silentNodes.isEmpty()) {
       collector.addUnchecked(
-          "the units on %s: no answer from systemd, or from a daemon of release 0.2.0"
+          "the units on %s: no answer from systemd"
               .formatted(FindingText.names(silentNodes)));
     }
     return collector.collect("no node has reported metadata");
@@ -193,9 +195,9 @@ public final class ObservationSurvey {
     } else if (request instanceof ReadMetadata metadata) {
       collector.addMetadata(metadata.agent(), answer.text());
     } else if (request instanceof FindAutostarted) {
-      Map<String, List<String>> lines = Map.of(node, answer.text().lines().toList());
-      SingleNodeServices.startedAtBoot(configuration, lines).forEach(collector::addFact);
-      new UnitStarters(configuration).findUnguarded(lines).forEach(collector::addFact);
+      Map<String, Autostarts> found = Map.of(node, TypedResults.autostartsIn(answer));
+      SingleNodeServices.startedAtBoot(configuration, found).forEach(collector::addFact);
+      new UnitStarters(configuration).findUnguarded(found).forEach(collector::addFact);
     } else if (request instanceof HasReach) {
       if (!Boolean.parseBoolean(answer.text())) {
         collector.addFact(new WithoutReach(node));

@@ -42,13 +42,11 @@ public final class OwnStateSurvey {
   public void complete(ClusterState known, Consumer<ClusterState> onFinished) {
     String self = dependencies.context().node();
     ReachableNodes reachable = dependencies.membership().reachableNodes();
-    NodeProtocolVersions versions = dependencies.messaging().protocolVersions();
     boolean hasNoQuorumPolicy = dependencies.context().site().members().size() > 2;
     List<Question> questions =
         reachable.members().stream()
             .sorted()
             .filter(member -> hasNoQuorumPolicy && reachable.sendsHeartbeats(member))
-            .filter(member -> versions.isUnderstoodBy(member, Capability.LEADERLESS_QUESTIONS))
             .map(member -> new Question(member, new ShowOwnState()))
             .toList();
     new NodeSurvey(dependencies)

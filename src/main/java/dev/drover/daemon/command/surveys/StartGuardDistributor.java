@@ -38,7 +38,6 @@ public final class StartGuardDistributor {
 
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
 
-  private static final String OLDER_RELEASE = "it runs a release without that option";
 
   /** The latest request to a node, and when it is to be repeated. */
   private record Request(String daemonStartId, Map<String, AgentId> units, Instant due) {}
@@ -112,20 +111,12 @@ public final class StartGuardDistributor {
     if (leader == null || !request.equals(latestRequests.get(node))) {
       return;
     }
-    boolean isOlder = response.result().equals(ResponseData.UNKNOWN_COMMAND);
-    if (request.units().isEmpty() && (response.succeeded() || isOlder)) {
+    if (request.units().isEmpty() && response.succeeded()) {
       setFlag(leader, node, NodeFlag.HAS_START_GUARDS, null);
       setFlag(leader, node, NodeFlag.START_GUARD_FAILURE, null);
-    } else if (response.succeeded()
-        && dependencies
-            .messaging()
-            .protocolVersions()
-            .hasReportedOlder(node, Capability.CONTAINER_GUARD)) {
-      askForContainers(node, request);
+    
     } else if (response.succeeded()) {
       setFlag(leader, node, NodeFlag.START_GUARD_FAILURE, null);
-    } else if (isOlder) {
-      recordFailure(leader, node, OLDER_RELEASE);
     } else {
       latestRequests.put(
           node, new Request(request.daemonStartId(), request.units(), after(RETRY_INTERVAL)));
@@ -135,31 +126,7 @@ public final class StartGuardDistributor {
     }
   }
 
-  /** Release 0.6.0 reports its guards as complete, although they do not cover containers. */
-  private void askForContainers(String node, Request request) {
-    List<String> names =
-        request.units().values().stream().map(agent -> UnitName.complete(agent.type())).toList();
-    dependencies
-        .messaging()
-        .pendingRequests()
-        .send(
-            node,
-            new DescribeUnits(node, names).sentFor(context.node()),
-            response -> unitsDescribed(node, request, response));
-  }
 
-  private void unitsDescribed(String node, Request request, CommandResponse response) {
-    ActiveLeader leader = dependencies.leadershipManager().activeLeader();
-    if (leader == null || !request.equals(latestRequests.get(node)) || !response.succeeded()) {
-      return;
-    }
-    if (new UnitDefinitions(response.text()).callContainerEngine()) {
-      recordFailure(
-          leader, node, "its release lets an engine start a unit's containers at boot; upgrade it");
-    } else {
-      setFlag(leader, node, NodeFlag.START_GUARD_FAILURE, null);
-    }
-  }
 
   private void recordFailure(ActiveLeader leader, String node, String reason) {
     if (!reason.equals(flagOf(leader, node, NodeFlag.START_GUARD_FAILURE))) {

@@ -54,9 +54,6 @@ final class ClauseWording {
   }
 
   String of(Via via) {
-    if (wording.isBeforeRelease04()) {
-      return via(via, "");
-    }
     return via.isDetour() ? wording.of(via.reason()) : via(via.end(), "");
   }
 
@@ -106,8 +103,7 @@ final class ClauseWording {
           Comparator.comparing(
               names -> Wording.isPlain(Objects.requireNonNull(byName.get(names.get(0))))));
     }
-    if (!wording.isBeforeRelease04()
-        && wording.length().maxClauses > 1
+    if (wording.length().maxClauses > 1
         && shown.size() > wording.length().maxClauses) {
       // What made the resource leave its node is the trigger, even if it is a plain state.
       shown.sort(Comparator.comparing(names -> !names.contains(left)));
@@ -125,10 +121,7 @@ final class ClauseWording {
     return Wording.join(clauses.stream().distinct().toList(), ", and ");
   }
 
-  private String omitted(int count) {
-    if (wording.isBeforeRelease04()) {
-      return count + " similar reasons";
-    }
+  private static String omitted(int count) {
     return count == 1 ? "1 more reason" : count + " more reasons";
   }
 

@@ -56,16 +56,9 @@ public sealed interface Reason {
 
   /** Returns this reason without its evidence. */
   default Reason bare() {
-    if (this instanceof Clarified clarified) {
-      return clarified.reason.bare();
-    }
     return this instanceof Cited cited ? cited.reason.bare() : this;
   }
 
-  /** Returns this reason in place of a vaguer one, which expectations may still quote. */
-  default Reason insteadOf(Reason former) {
-    return new Clarified(this, former);
-  }
 
   /** Adds the conclusions of rules that this reason is based on. */
   default Reason citing(Collection<?> facts) {
@@ -921,18 +914,6 @@ public sealed interface Reason {
     }
   }
 
-  /** A reason that names the cause better than the one of release 0.6.0. */
-  record Clarified(Reason reason, Reason former) implements Derived {
-    @Override
-    public String clause(Wording wording) {
-      return wording.of(reason);
-    }
-
-    @Override
-    public Optional<String> decider(Wording wording) {
-      return wording.decider(wording.former() == null ? reason : former);
-    }
-  }
 
   /** Why a node has to be fenced, in the words of the rule that has concluded it. */
   record Reported(String node, String text) implements Reason {

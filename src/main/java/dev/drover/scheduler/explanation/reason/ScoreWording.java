@@ -61,7 +61,7 @@ final class ScoreWording {
             .filter(part -> part.score().isNegative())
             .map(
                 part ->
-                    separationOf(part)
+                    Optional.ofNullable(part.separation())
                         .map(Phrases::of)
                         .orElseGet(() -> describe(part, score.unit(), List.of())))
             .distinct()
@@ -138,8 +138,7 @@ final class ScoreWording {
             .flatMap(factor -> withSeparation(factor, scores))
             .filter(
                 factor ->
-                    wording.isBeforeRelease05()
-                        || decisive.stream().noneMatch(factor::hasSameSource))
+                    decisive.stream().noneMatch(factor::hasSameSource))
             .toList();
     return ", because of "
         + list(decisive, unit)
@@ -158,11 +157,11 @@ final class ScoreWording {
    * Replaces a reversed score of a dependent with the colocation that keeps the two apart. Only a
    * user's rule is named too.
    */
-  private Stream<Factor> withSeparation(Factor factor, Outscored scores) {
+  private static Stream<Factor> withSeparation(Factor factor, Outscored scores) {
     Factor separation =
         scores
             .partsOf(factor)
-            .flatMap(part -> separationOf(part).stream())
+            .flatMap(part -> Stream.ofNullable(part.separation()))
             .findFirst()
             .orElse(null);
     if (separation == null) {
@@ -173,10 +172,6 @@ final class ScoreWording {
         : Stream.of(separation);
   }
 
-  /** Earlier releases did not name this colocation. */
-  private Optional<Factor> separationOf(Part part) {
-    return Optional.ofNullable(part.separation()).filter(found -> !wording.isBeforeRelease05());
-  }
 
   /** Lists factors. The members of a group count as one, and so does the stickiness of all. */
   private String list(List<Factor> factors, String unit) {

@@ -44,14 +44,9 @@ public final class Sentences {
     return MAX_WORDS + countWords(answer.subject()) - 1;
   }
 
-  /** Returns the first sentence in the words of an earlier release. */
-  static String first(Answer answer, FormerWording release) {
-    int maxWords = release == FormerWording.RELEASE_0_6 ? maxWordsOf(answer) : MAX_WORDS;
-    return fit(
-            wording -> Wording.of(wording.length(), release).sentence(answer),
-            maxWords,
-            Style.STABLE)
-        + ".";
+  /** Returns the first sentence in both styles, and without a limit. */
+  public static Stream<String> inAllForms(Answer answer) {
+    return Stream.of(first(answer), first(answer, Style.PLAIN), Wording.FULL.sentence(answer) + ".").distinct();
   }
 
   /** Returns the same sentence without a limit; empty if the first sentence lacks nothing. */

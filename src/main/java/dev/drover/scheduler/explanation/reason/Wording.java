@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Sentences}.
  */
 public final class Wording {
-  static final Wording FULL = of(Length.FULL, null);
+  static final Wording FULL = inStyle(Length.FULL, Style.STABLE);
 
   private static final Pattern FORMS = Pattern.compile("\\{([^|}]*)\\|([^|}]*)(?:\\|([^}]*))?}");
 
@@ -45,8 +45,6 @@ public final class Wording {
   private final Length length;
   private final Style style;
 
-  /** The words of an earlier release; null for today's. */
-  private final @Nullable FormerWording former;
 
   /** A name that stands for several, which have the same reason. */
   private final String representative;
@@ -57,22 +55,17 @@ public final class Wording {
   private Wording(
       Length length,
       Style style,
-      @Nullable FormerWording former,
       String representative,
       List<String> represented) {
     this.length = length;
     this.style = style;
-    this.former = former;
     this.representative = representative;
     this.represented = represented;
   }
 
-  static Wording of(Length length, @Nullable FormerWording former) {
-    return new Wording(length, Style.STABLE, former, "", List.of());
-  }
 
   static Wording inStyle(Length length, Style style) {
-    return new Wording(length, style, null, "", List.of());
+    return new Wording(length, style, "", List.of());
   }
 
   Style style() {
@@ -91,9 +84,6 @@ public final class Wording {
     return length;
   }
 
-  @Nullable FormerWording former() {
-    return former;
-  }
 
   String representative() {
     return representative;
@@ -128,13 +118,7 @@ public final class Wording {
     return length.compareTo(limit) >= 0;
   }
 
-  boolean isBeforeRelease04() {
-    return former != null && former.compareTo(FormerWording.RELEASE_0_4) > 0;
-  }
 
-  boolean isBeforeRelease05() {
-    return former != null && former.compareTo(FormerWording.RELEASE_0_4) >= 0;
-  }
 
   String opening(Answer answer) {
     Object[] names = answer.names().stream().map(this::list).toArray();
@@ -146,8 +130,7 @@ public final class Wording {
   }
 
   String of(Reason reason) {
-    String earlier = former == null ? null : former.find(reason, this);
-    return earlier != null ? earlier : reason.clause(this);
+    return reason.clause(this);
   }
 
   /** Returns a noun phrase for the setting or rule at the end of a chain of reasons. */
@@ -161,7 +144,7 @@ public final class Wording {
   }
 
   Wording standingFor(String name, List<String> names) {
-    return new Wording(length, style, former, name, names);
+    return new Wording(length, style, name, names);
   }
 
   String at(long time) {

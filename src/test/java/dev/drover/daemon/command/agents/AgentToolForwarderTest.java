@@ -103,20 +103,6 @@ class AgentToolForwarderTest {
     }
   }
 
-  @Test
-  void eligibilityIsNotSupportedByAnOlderLeader() throws Exception {
-    DaemonLogger daemonLogger = new DaemonLogger(new PrintWriter(log));
-    TestCluster cluster = new TestCluster(folder, "a");
-    AgentToolForwarder.LeaderClient older =
-        (words, answer) -> answer.accept(CommandResponse.unknown(words.get("do")));
-    try (NodeEventLoop loop = new NodeEventLoop(DaemonThreads.scheduler("a"), daemonLogger);
-        AutoCloseable unused =
-            serve(cluster.site("a", PeerRole.MEMBER), loop, daemonLogger, older)) {
-      String tool = folder.resolve("data-a/agents/sbin/drover_eligibility").toString();
-
-      assertEquals(3, new ProcessBuilder(tool, "-r", "db", "--query").start().waitFor());
-    }
-  }
 
   @Test
   void rejectedRequestIsNotRetried() throws Exception {

@@ -18,7 +18,7 @@ class EventFormatterTest {
   }
 
   private static List<String> formatSince(long index, List<ClusterEvent> kept) {
-    return EventFormatter.formatSince(kept, new ShowEvents(index, false)).lines().toList();
+    return EventFormatter.toResponse(kept, new ShowEvents(index, false)).text().lines().toList();
   }
 
   @Test
@@ -58,7 +58,7 @@ class EventFormatterTest {
         1 1970-01-01T00:00:00Z - web on a: start requested
         2 1970-01-01T00:00:00Z ! web on a: start failed
         3 1970-01-01T00:00:00Z ! of an older release""",
-        EventFormatter.formatSince(kept, new ShowEvents(0, true)));
+        EventFormatter.toResponse(kept, new ShowEvents(0, true)).text());
   }
 
   @Test

@@ -36,7 +36,6 @@ class CommandPermissionsTest {
       operate: config-plan config-plan-without config-apply config-apply-states amend amend-for
       operate: config-index-confirmed config-verify state-show locate clear cleanup attribute-set fence-test
       administer: fence-confirm node-stop ticket-set ticket-plan policy-plan policy-apply state-export agent
-      administer: policy-support
       operate: checks-run
       administer: checks-try
       read: nodes-show readiness

@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation.cases;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.change.ClusterSession;
@@ -27,14 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Shows that a command is one log entry, and has the same result with older members. */
+/** Shows that a command is one log entry. */
 @Tag(TestLevel.SWEEPS)
 class CombinedChangesTest {
-  private enum Older {
-    NONE,
-    LEADER,
-    MEMBER
-  }
 
   private final ScriptedCluster cluster = ScriptedCluster.started(3);
 
@@ -43,8 +39,8 @@ class CombinedChangesTest {
     cluster.close();
   }
 
-  private ClusterStore open(Older older) {
-    if (older == Older.MEMBER) {
+  private ClusterStore open(boolean isMemberUnknown) {
+ if (isMemberUnknown) {
       // The new daemons have never heard the release of n3, and assume a supported one.
       cluster.shutDown("n3");
       cluster.restart("n1");
@@ -56,11 +52,7 @@ class CombinedChangesTest {
         new ClusterSession() {
           @Override
           public CommandResponse send(OperatorRequest request) {
-            Map<String, String> arguments = new HashMap<>(request.encode().arguments().values());
-            if (older == Older.LEADER) {
-              arguments.keySet().removeAll(List.of("others", "removed"));
-            }
-            return cluster.send(request.encode().verb(), arguments);
+            return cluster.send(request.encode().verb(), request.encode().arguments().values());
           }
 
           @Override
@@ -81,21 +73,21 @@ class CombinedChangesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"NONE, 1, 1", "MEMBER, 1, 1", "LEADER, 2, 3"})
-  void changesTakeAsFewEntriesAsAllUnderstand(Older older, int forStandby, int forFile)
+  @ValueSource(booleans = {false, true})
+ void changeTakesOneEntry(boolean isMemberUnknown)
       throws Exception {
-    ClusterStore store = open(older);
+    ClusterStore store = open(isMemberUnknown);
     NodeModeChange standby = new NodeModeChange(NodeMode.STANDBY, true, List.of("n2", "n3"));
     standby.send(store, Mode.PLAIN);
     store.read();
     assertThat(store.overrides()).hasSize(2);
-    assertThat(countEntries("`standby` of n. is `on`")).isEqualTo(forStandby);
+    assertThat(countEntries("`standby` of n. is `on`")).isOne();
 
     // As an edit, it moves the attributes into the file.
     assertThat(new ConfigurationChange(store, Mode.PLAIN).run(standby).isApplied()).isTrue();
     assertThat(store.read().text()).contains("standby");
     assertThat(store.overrides()).isEmpty();
-    assertThat(countEntries("changed the configuration|no longer overridden")).isEqualTo(forFile);
+    assertThat(countEntries("changed the configuration|no longer overridden")).isOne();
   }
 
   @Test
@@ -119,7 +111,7 @@ class CombinedChangesTest {
   @Test
   void moveHasItsEffectAndFindings() throws Exception {
     var move = new LocationChange(new LocationRequest("web", "n2", Score.INFINITY, null, null));
-    var result = move.send(open(Older.NONE), new Mode(false, false, true));
+    var result = move.send(open(false), new Mode(false, false, true));
     assertThat(result.preview().disturbed()).contains("web");
     assertThat(result.preview().warnings()).anyMatch(line -> line.contains("move-not-cleared"));
     cluster.awaitRunning("web", "n2");

@@ -246,7 +246,7 @@ class EligibilityTest {
   }
 
   @Test
-  void olderMemberMakesTheToolUnsupportedButMarksBind() {
+  void unsupportedMemberKeepsTheRecordFromChanging() {
     try (ScriptedCluster cluster = start(2)) {
       EligibilityTool primary = tool(cluster, "n1");
       String version = primary.mark("n2");
@@ -258,21 +258,18 @@ class EligibilityTest {
       ClusterMessage report =
           new ClusterMessage.NodeReportMessage(
               older.member().orElseThrow().nodeWorker().createReport(),
-              Capability.ELIGIBILITY.version() - 1);
+              Capability.SUPPORTED_RELEASE.version() - 1);
       leader.loop().execute(() -> leader.messageReceived(older.identity, null, report));
       cluster.runFor(Duration.ofMillis(10));
 
-      assertThat(List.of(primary.query(), primary.write(version, ""), primary.delete(version)))
-          .containsOnly(
-              new AgentToolResponse(
-                  AgentToolResponse.NOT_SUPPORTED, older.name + " runs an earlier release"));
-      cluster.apply(file(cluster.simulation.setup, "n2"));
-      assertNeverPromoted(cluster, "n2");
+      assertThat(List.of(primary.write(version, ""), primary.delete(version)))
+          .allSatisfy(response -> assertThat(response.text()).startsWith(older.name + " runs a release before"));
+      assertThat(primary.query().text()).isEqualTo(version + " n2");
     }
   }
 
   @Test
-  void primaryWritesAfterItsRestartsWhileTheStandbyIsOffButCreatesNoRecord() {
+  void primaryWritesAfterItsRestartsWhileTheStandbyIsOff() {
     try (ScriptedCluster cluster = start(2)) {
       EligibilityTool primary = tool(cluster, "n1");
       cluster.shutDown("n2");
@@ -291,7 +288,7 @@ class EligibilityTest {
       awaitPrimary(cluster, "n1");
 
       assertThat(primary.delete(primary.mark("n2")).exitCode()).isZero();
-      assertThat(primary.write("none", "").exitCode()).isEqualTo(AgentToolResponse.NOT_SUPPORTED);
+      assertThat(primary.write("none", "").exitCode()).isZero();
     }
   }
 

@@ -305,23 +305,6 @@ class ExaminationsTest {
     assertThat(status()).contains("reports n1 as off");
   }
 
-  @Test
-  void olderNodeIsAssumedToBeReady() {
-    ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
-    SimulatedMachine older = cluster.machine(cluster.awaitFollower());
-    ClusterMessage report =
-        new ClusterMessage.NodeReportMessage(
-            older.member().orElseThrow().nodeWorker().createReport(),
-            Capability.EXAMINATION.version() - 1);
-    leader.loop().execute(() -> leader.messageReceived(older.identity, null, report));
-    assertThat(statusAfter(ROUND))
-        .contains(
-            "The readiness of %s is assumed, not examined: it runs an older release"
-                .formatted(older.name));
-    String file = withWeb("checks: {config: {command: nginx -t, role: Stopped}}");
-    assertThat(cluster.send("config-apply", Map.of("name", "cluster.yaml", "text", file)).text())
-        .contains("`role: Stopped`", "older release");
-  }
 
   @Test
   void verifyChecksTheReachOfBothMembers() {

@@ -205,32 +205,4 @@ class ForeignStartTest {
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({"/usr/bin/docker-compose up -d, true", "/usr/bin/web, false"})
-  void olderNodeIsReportedIfItsGuardedUnitStartsContainers(String command, boolean isReported) {
-    try (ScriptedCluster cluster = ScriptedCluster.started(3, UNIT)) {
-      String unit =
-          "Names=web.service\nExecStart={ argv[]=%s ; ignore_errors=no }".formatted(command);
-      SimulatedMachine older = cluster.machine(cluster.awaitFollower());
-      older.units.autostartFinder =
-          new AutostartFinder(
-              (program, whenEnded) -> {
-                whenEnded.accept(
-                    new ProgramResult(ProgramResult.EndKind.EXITED, 0, unit, "", Duration.ZERO));
-                return () -> {};
-              });
-      cluster.restart(older.name);
-      cluster.runFor(Duration.ofSeconds(20));
-      ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
-      ClusterMessage report =
-          new ClusterMessage.NodeReportMessage(
-              older.member().orElseThrow().nodeWorker().createReport(),
-              Capability.CONTAINER_GUARD.version() - 1);
-      leader.loop().execute(() -> leader.messageReceived(older.identity, null, report));
-
-      configure(cluster, "x-drover-refuse-foreign-starts=true");
-
-      assertThat(cluster.events().contains("containers at boot; upgrade it")).isEqualTo(isReported);
-    }
-  }
 }

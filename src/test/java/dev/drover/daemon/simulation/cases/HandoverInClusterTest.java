@@ -62,16 +62,6 @@ class HandoverInClusterTest {
     return cluster.status().replaceAll("\\s+", " ");
   }
 
-  private static void reportOlderRelease(ScriptedCluster cluster) {
-    ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
-    SimulatedMachine older = cluster.machine(cluster.awaitFollower());
-    ClusterMessage report =
-        new ClusterMessage.NodeReportMessage(
-            older.member().orElseThrow().nodeWorker().createReport(),
-            Capability.HANDOVER.version() - 1);
-    leader.loop().execute(() -> leader.messageReceived(older.identity, null, report));
-    cluster.runFor(Duration.ofSeconds(2));
-  }
 
   @Test
   void operatorEndsAnOverdueWaitOnlyAfterAWarning() {
@@ -250,36 +240,16 @@ class HandoverInClusterTest {
   }
 
   @Test
-  void optionIsRejectedIfInvalidOrUnknownToAMember() {
+  void optionIsRejectedIfInvalid() {
     try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
       String text = cluster.configuration().replace("priority: 10", "x-drover-handover-margin: 5s");
       assertThat(
               cluster.send("config-apply", forced(text.replace("margin: 5s", "margin: 0s"))).text())
           .contains("expected more than 0");
-      reportOlderRelease(cluster);
-      assertThat(cluster.send("config-apply", forced(text)).text())
-          .contains("runs an older release that would disregard it");
     }
   }
 
-  @Test
-  void memberThatWentBackIsAProblem() {
-    try (ScriptedCluster cluster = start()) {
-      reportOlderRelease(cluster);
-      assertThat(status(cluster)).contains("while it leads, peer can sign twice");
-      assertThat(cluster.events()).contains("runs a release without the handover");
-    }
-  }
 
-  @Test
-  void olderMemberIsAProblemForTheDetectionOfAnotherSigner() throws Exception {
-    String text = FILE.text().replace("handover-margin: 5s", "other-signer-exit-codes: 2");
-    try (ScriptedCluster cluster = start()) {
-      cluster.succeed("config-apply", forced(text));
-      reportOlderRelease(cluster);
-      assertThat(status(cluster)).contains("while it leads, peer can sign twice");
-    }
-  }
 
   @Test
   void copyOfEarlierRulesIsAProblem() {

@@ -74,7 +74,6 @@ class PolicyDeploymentTest {
       cluster.awaitLeader();
       cluster.runFor(Duration.ofSeconds(5));
 
-      cluster.succeed("policy-support", Map.of());
       cluster.succeed("policy-apply", request);
     }
   }

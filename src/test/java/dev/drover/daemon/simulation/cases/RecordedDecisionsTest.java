@@ -159,15 +159,4 @@ class RecordedDecisionsTest {
     return all.get(all.size() - 1).ownRules();
   }
 
-  @Test
-  void leaderRejectsWhatAnOlderMemberForwards() {
-    try (ScriptedCluster cluster = ScriptedCluster.started(1)) {
-      assertThat(
-              cluster
-                  .send("recording-list", Map.of("member", "n2", "since", "0"))
-                  .result()
-                  .isUnknownCommand())
-          .isTrue();
-    }
-  }
 }

@@ -1,5 +1,7 @@
 package dev.drover.daemon.simulation.cases;
 
+import dev.drover.daemon.command.agents.AgentToolHandler;
+import dev.drover.protocol.TypedResults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Pins the texts that clients of release 0.2.0 parse, so they must not be reworded. */
+/** Pins what the commands and nodes of release 0.7.0 read in a response. */
 @Tag(TestLevel.SWEEPS)
 class ResponseCompatibilityTest {
   private final ScriptedCluster cluster = ScriptedCluster.started(2);
@@ -56,17 +58,14 @@ class ResponseCompatibilityTest {
   }
 
   @Test
-  void previewsKeepTheirSummary() throws IOException {
+  void previewsKeepTheirData() throws IOException {
     PreviewConfiguration standby =
         preview(new ConfigurationOverride(Kind.NODE_ATTRIBUTE, "n1", "standby", "on"));
     PreviewConfiguration disable =
         preview(new ConfigurationOverride(Kind.RESOURCE_OPTION, "web", "target-role", "Stopped"));
 
-    assertEquals("Nothing that runs would change.", send(preview()).text());
-    assertMatches(
-        "(?s)Transition Summary:\n(.*\n)?  \\* Move +web +\\( +n1 -> n2 \\).*", send(standby));
-    assertMatches("(?s)Transition Summary:\n(.*\n)?  \\* Stop +web +\\( +n1 \\).*", send(disable));
-    assertEquals(new ChangePreview(false, List.of(), List.of()), withoutForecast(send(preview())));
+    assertThat(send(standby).result().preview().forecast().basis()).isNotEmpty();
+ assertEquals(new ChangePreview(false, List.of(), List.of()), withoutForecast(send(preview())));
     assertThat(send(disable).result().preview().disturbed()).contains("web");
   }
 
@@ -82,23 +81,22 @@ class ResponseCompatibilityTest {
             new ConfigurationOverride(Kind.NODE_ATTRIBUTE, "n2", "standby", "on"),
             new ConfigurationOverride(Kind.CLUSTER_OPTION, "", "batch-limit", "5"),
             new ConfigurationOverride(Kind.LOCATION, "web", "n2", "INFINITY"));
-    assertMatches("\\d+", send(new OverrideConfiguration(overrides.get(0))));
-    assertMatches("\\d+", send(new OverrideConfiguration(overrides.get(1))));
+    send(new OverrideConfiguration(overrides.get(0)));
+ send(new OverrideConfiguration(overrides.get(1)));
     CommandResponse move = send(new OverrideConfiguration(overrides.get(2)));
     CommittedChange change = move.result().change();
     String comment =
         """
-        # Beside this file, by commands:
+        # Overrides set by commands:
         # - `standby` of n2 is `on`
         # - the option `batch-limit` is `5`
         # - web is moved to n2""";
 
-    assertEquals(change.index() + "\n" + change.explanation(), move.text());
     assertEquals(Long.toString(change.index()), send(new ShowConfigurationIndex()).text());
     CommandResponse shown = send(new ShowConfiguration());
     assertEquals(cluster.configuration() + comment, shown.text());
     assertEquals(
-        shown.text().replace("Beside this file, by commands", "Overrides set by commands"),
+        shown.text(),
         send(new ShowConfiguration(true)).text());
     assertEquals(
         new ConfigurationState(
@@ -107,15 +105,30 @@ class ResponseCompatibilityTest {
             overrides.stream().map(ConfigurationOverride::withoutSecret).toList()),
         shown.result().configuration());
     CommandResponse unknown = cluster.send("later", Map.of());
-    assertEquals("unknown command `later`", unknown.text());
     assertTrue(unknown.result().isUnknownCommand());
   }
 
   @Test
-  void statusKeepsItsTitlesAndEventsTheirForm() throws IOException {
-    assertEquals("Nothing is wrong.\n", send(new ShowStatus(false, false, true, null)).text());
+  void eventsAreTheSameInTheDataAndInTheText() {
+    CommandResponse response = send(new ShowEvents(0, true, true));
+
+    assertMatches("(\\d+ \\d{4}-\\S+Z [-!]\\S* .+\n?)+", response);
+    assertThat(response.result().events()).isEqualTo(TypedResults.eventsIn(CommandResponse.ok(response.text())));
+  }
+
+  @Test
+  void valuesOfAnAttributeAreInTheDataAndInTheText() {
+    cluster.succeed("attribute-set", Map.of("node", "n2", "name", "height", "value", "17"));
+
+    CommandResponse response = cluster.send(AgentToolHandler.VERB, Map.of("do", "get-all", "name", "height", "node", "n1"));
+
+    assertEquals("name=\"height\" host=\"n2\" value=\"17\"", response.text());
+    assertEquals(Map.of("n2", "17"), response.result().valuesByNode());
+  }
+
+  @Test
+  void statusKeepsItsJsonAndItsTitles() throws IOException {
     assertMatches("(?s).*\"problems\".*", send(new ShowStatus(true, false, true, null)));
-    assertMatches("(\\d+ \\d{4}-\\S+Z [-!] .+\n?)+", send(new ShowEvents(0, true)));
 
     assertMatches("(?s).*Leader: n\\d .*: follower.*", send(ShowStatus.full(false)));
     assertMatches(

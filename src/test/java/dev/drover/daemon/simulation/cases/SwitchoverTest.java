@@ -710,26 +710,9 @@ class SwitchoverTest {
           .loop()
           .execute(() -> leader.messageReceived(cluster.machine(older).identity, null, status));
 
-      assertThat(reject(cluster, "web", "n2")).contains(older + " runs an older release");
+      assertThat(reject(cluster, "web", "n2")).contains(older + " runs a release before");
     }
   }
 
-  /** The fields that release 0.4.0 reads. */
-  record ReleasedOverride(
-      ConfigurationOverride.Kind kind,
-      String subject,
-      String name,
-      @Nullable String value,
-      @Nullable Long endsAt) {}
 
-  @Test
-  void olderMemberReadsAMoveThatExpires() throws IOException {
-    var kind = ConfigurationOverride.Kind.LOCATION;
-    ConfigurationOverride stored =
-        new ConfigurationOverride(kind, "web", "n2", "INFINITY")
-            .forSwitchover(Instant.ofEpochMilli(5000));
-
-    assertThat(MessageCodec.fromJson(MessageCodec.toJson(stored), ReleasedOverride.class))
-        .isEqualTo(new ReleasedOverride(kind, "web", "n2", "INFINITY", 5000L));
-  }
 }

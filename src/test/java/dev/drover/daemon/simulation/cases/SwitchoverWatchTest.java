@@ -408,7 +408,7 @@ class SwitchoverWatchTest {
   }
 
   @Test
-  void moveThatAnOlderLeaderHasStoredIsWatched() throws Exception {
+  void moveInDataOfAnOlderReleaseIsWatched() throws Exception {
     start(Shipped.HAPROXY);
     Instant now = cluster.simulation.startTime.plus(cluster.now());
     var move =
@@ -522,47 +522,19 @@ class SwitchoverWatchTest {
     arriveWithOutdatedScores();
     long before = countPromotionsElsewhere();
     crashOnTarget();
-    passWithAnOlderMember(18);
+    pass(18);
     setScores("1000", "1200");
-    String older = passWithAnOlderMember(10);
+    pass(10);
 
-    assertThat(awaitEnd()).contains("does not return", older + " runs an older release");
+    assertThat(awaitEnd()).contains("does not return");
     assertThat(countPromotionsElsewhere()).isEqualTo(before);
   }
 
-  /** Returns the member that seems to run release 0.5.0 meanwhile. */
-  private String passWithAnOlderMember(int seconds) {
-    String older = cluster.awaitFollower();
-    ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
-    RaftReplica log = leader.replica();
-    var status =
-        new ClusterMessage.LogStatus(
-            older, log.epoch(), log.logIdentity().id().toString(), false, false, false, 5, true);
-
-    // The member itself keeps reporting its true version.
-    for (int step = 0; step < seconds * 100; step++) {
-      leader
-          .loop()
-          .execute(() -> leader.messageReceived(cluster.machine(older).identity, null, status));
-      cluster.runFor(Duration.ofMillis(10));
-    }
-    return older;
-  }
 
   private long countPromotionsElsewhere() {
     return cluster.countCalls("promote db") - cluster.countCalls("promote db " + target);
   }
 
-  @Test
-  void noReturnBeginsWhileAnOlderMemberCouldLead() throws Exception {
-    start(Shipped.POSTGRESQL);
-    beginWatch();
-    crashOnTarget();
-    String older = passWithAnOlderMember(15);
-
-    assertThat(awaitEnd()).contains("does not return", older + " runs an older release");
-    assertThat(hosts()).containsExactly(target);
-  }
 
   /** Adds a resource to the file of HAProxy, with a colocation. */
   private static UnaryOperator<String> adding(String resource, String colocation) {

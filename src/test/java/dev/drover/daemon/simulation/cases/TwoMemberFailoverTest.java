@@ -476,20 +476,6 @@ class TwoMemberFailoverTest {
     }
   }
 
-  @Test
-  void secondMemberUsesTheTurnsOfTheFirstBesideAnEarlierRelease() {
-    try (ScriptedCluster cluster = ScriptedCluster.started(2, Setup.Feature.PRIORITY_DELAY)) {
-      ClusterMember member = cluster.machine("n2").member().orElseThrow();
-      String logId = Objects.requireNonNull(member.replica()).logIdentity().id().toString();
-      LogStatus ofVersion5 = new LogStatus("n1", 1, logId, true, false, false, 5, true);
-      PeerIdentity partner = new PeerIdentity("simulated", PeerRole.MEMBER, "n1");
-
-      cluster.begin(Step.Kind.ISOLATE, "n1");
-      member.loop().execute(() -> member.messageReceived(partner, null, ofVersion5));
-
-      cluster.awaitLog("its fencing waits 25 s instead of 15 s");
-    }
-  }
 
   @Test
   void stallAfterAFailedCallDoesNotRepeatTheDelay() {

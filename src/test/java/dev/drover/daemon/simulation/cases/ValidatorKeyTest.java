@@ -262,18 +262,6 @@ class ValidatorKeyTest {
     assertThat(cluster.send("config-apply", forced(PAIR.text().replace(": hx", ": cx"))).text())
         .contains("expected `hx` and 40 hexadecimal digits");
 
-    ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
-    SimulatedMachine older = cluster.machine(cluster.awaitFollower());
-    cluster.succeed(
-        "config-apply", forced(PAIR.text().replace("x-drover-validator-address", "x-unused")));
-    cluster.runFor(PAUSE);
-    ClusterMessage report =
-        new ClusterMessage.NodeReportMessage(
-            older.member().orElseThrow().nodeWorker().createReport(),
-            Capability.VALIDATOR_KEY.version() - 1);
-    leader.loop().execute(() -> leader.messageReceived(older.identity, null, report));
-
-    assertThat(cluster.send("config-apply", forced(PAIR.text())).text())
-        .contains("runs an older release that would disregard it");
+    
   }
 }

@@ -13,10 +13,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Tests that every command and option of the first release still exists, because scripts use them.
+ * Tests that every command and option in the manual of the last release still exists, because scripts use them.
  */
-class CommandsOfFirstReleaseTest {
-  private static final Path FILE = Path.of("src/test/resources/formats/commands-1.txt");
+class CommandsOfLastReleaseTest {
+  private static final Path FILE = Path.of("src/test/resources/formats/documented-commands.txt");
 
   @Test
   void everyCommandAndOptionStillExists() throws IOException {

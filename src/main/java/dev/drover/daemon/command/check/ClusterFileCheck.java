@@ -25,19 +25,17 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Rejects a cluster file that a member of an earlier release could not read, because that member
- * would keep the former configuration. All members can read the same settings in a CIB.
+ * Rejects a cluster file with settings that a running cluster cannot use, and any file while a node runs an unsupported release.
  */
-public final class ClusterFileCompatibilityCheck {
+public final class ClusterFileCheck {
 
-  private static final String UPGRADE = "start or upgrade every member first";
 
   /** The names of all members, which must be able to read each file. */
   private final Supplier<List<String>> members;
 
   private final NodeProtocolVersions protocolVersions;
 
-  public ClusterFileCompatibilityCheck(
+  public ClusterFileCheck(
       Supplier<List<String>> members, NodeProtocolVersions protocolVersions) {
     this.members = members;
     this.protocolVersions = protocolVersions;
@@ -46,7 +44,7 @@ public final class ClusterFileCompatibilityCheck {
   /**
    * Checks a configuration file.
    *
-   * @throws IllegalArgumentException if a member may not be able to read it
+   * @throws IllegalArgumentException if it is only for simulations, or a member is unsupported
    */
   public void check(String name, String text) {
     rejectMemory(name, text);
@@ -54,87 +52,22 @@ public final class ClusterFileCompatibilityCheck {
   }
 
   /**
-   * Checks the options that a file adds to the present one. Those of the present file were checked
-   * before, so they do not prevent changes while a member is down.
+   * Checks the options that a file adds to the present one. Those of the present file were accepted before, so they do not prevent changes.
    *
-   * @throws IllegalArgumentException if a member may not know such an option
+   * @throws IllegalArgumentException if such an option is invalid, or a node is unsupported
    */
   public void checkAddedOptions(String name, Configuration configuration, Configuration present) {
     protocolVersions.requireSupported(
         configuration.nodes().stream().map(NodeConfig::name).toList());
     checkOtherSignerCodes(name, configuration, present);
     checkHealthChecks(name, configuration);
-    checkNewCheckSettings(name, configuration, present);
     checkSecretFiles(name, configuration, present);
   }
 
-  /**
-   * Checks the former names of cluster options, unless the present file has one.
-   *
-   * @throws IllegalArgumentException if a member may not be able to read them
-   */
-  public void checkAddedFormerNames(String name, String text, ClusterStateSnapshot present) {
-    List<String> older = membersBefore(Capability.FORMER_NAMES);
-    Optional<String> former = older.isEmpty() ? Optional.empty() : findFormerName(name, text);
-    if (former.isPresent()
-        && findFormerName(present.configurationName(), present.configurationText()).isEmpty()) {
-      rejectOlder(
-          older,
-          "%s: found `%s`".formatted(name, former.get()),
-          "use the option's current name, or " + UPGRADE);
-    }
-  }
 
-  private static Optional<String> findFormerName(String name, String text) {
-    try {
-      return ConfigurationTextReader.isCibName(name) || text.isBlank()
-          ? Optional.empty()
-          : FormerOptionNames.findIn(text, name);
-    } catch (InputException invalid) {
-      throw new IllegalArgumentException(invalid.getMessage(), invalid);
-    }
-  }
 
-  /**
-   * Checks the new keys of checks that no resource gets, such as those of an unused template.
-   *
-   * @throws IllegalArgumentException if a member may not be able to read them
-   */
-  public void checkAddedKeysOfChecks(String name, String text, ClusterStateSnapshot present) {
-    List<String> older = membersBefore(Capability.BLOCK_TIME);
-    Optional<String> key =
-        older.isEmpty() ? Optional.empty() : NewCheckSettings.findKeyIn(name, text);
-    if (key.isPresent()
-        && NewCheckSettings.findKeyIn(present.configurationName(), present.configurationText())
-            .isEmpty()) {
-      rejectOlder(older, "%s: found `%s` in a check".formatted(name, key.get()), UPGRADE);
-    }
-  }
 
-  /** An older node would report such a check as invalid, and so restart its service. */
-  private void checkNewCheckSettings(
-      String name, Configuration configuration, Configuration present) {
-    Optional<String> found = NewCheckSettings.findIn(configuration);
-    if (found.isPresent()) {
-      boolean isInUse = NewCheckSettings.findIn(present).isPresent();
-      rejectOlder(
-          olderNodes(Capability.BLOCK_TIME, configuration, isInUse),
-          name + ": found " + found.get(),
-          "start or upgrade every node first");
-    }
-  }
 
-  /**
-   * Returns the nodes that may not know a feature. If it is in use, members that are down knew it.
-   */
-  private List<String> olderNodes(
-      Capability capability, Configuration configuration, boolean isInUse) {
-    Set<String> older = new TreeSet<>(isInUse ? List.of() : membersBefore(capability));
-    Stream.concat(configuration.nodes().stream().map(NodeConfig::name), members.get().stream())
-        .filter(node -> protocolVersions.hasReportedOlder(node, capability))
-        .forEach(older::add);
-    return List.copyOf(older);
-  }
 
   /** No reader validates the checks and role commands of a CIB. */
   private static void checkHealthChecks(String name, Configuration configuration) {
@@ -148,7 +81,7 @@ public final class ClusterFileCompatibilityCheck {
   }
 
   /** Rejects exit codes that would be disregarded, so that the signer would be restarted. */
-  private void checkOtherSignerCodes(
+  private static void checkOtherSignerCodes(
       String name, Configuration configuration, Configuration present) {
     var added = ConfigurationSettings.list(configuration);
     added.removeIf(
@@ -172,15 +105,12 @@ public final class ClusterFileCompatibilityCheck {
         throw new IllegalArgumentException(
             found + ", expected that option only for a `systemd:` unit");
       }
-      rejectOlder(
-          olderNodes(Capability.OTHER_SIGNER, configuration, false),
-          found,
-          "start or upgrade every node first");
+      
     }
   }
 
   /** Rejects a new reference to a file that would be used as the password itself. */
-  private void checkSecretFiles(String name, Configuration configuration, Configuration present) {
+  private static void checkSecretFiles(String name, Configuration configuration, Configuration present) {
     var added = ConfigurationSettings.list(configuration);
     added.removeIf(setting -> !setting.value().startsWith(Secrets.FILE_PREFIX));
     added.removeIf(setting -> isReadByCheck(setting, configuration));
@@ -200,13 +130,7 @@ public final class ClusterFileCompatibilityCheck {
             found
                 + ", expected it before an absolute path, in a password of a check, of an alert, or of an OCF or fence agent");
       }
-      List<String> older =
-          isOfAlert ? olderNodes(Capability.ALERT_SECRET_FILES, configuration, false) : List.of();
-      if (!older.isEmpty()) {
-        throw new IllegalArgumentException(
-            "%s, but %s runs an older release, or has not reported its release yet%nhint: start or upgrade every node first"
-                .formatted(found, String.join(", ", older)));
-      }
+      
     }
   }
 
@@ -217,7 +141,7 @@ public final class ClusterFileCompatibilityCheck {
         && configuration.findResource(setting.owner().name()).isPresent();
   }
 
-  /** Rejects the section that only simulations read, and that earlier releases do not know. */
+  /** Rejects the section that only simulations read. */
   private static void rejectMemory(String name, String text) {
     try {
       if (!ConfigurationTextReader.isCibName(name)
@@ -233,15 +157,5 @@ public final class ClusterFileCompatibilityCheck {
     }
   }
 
-  private List<String> membersBefore(Capability capability) {
-    return protocolVersions.nodesBefore(capability, members.get());
-  }
 
-  private static void rejectOlder(List<String> older, String found, String hint) {
-    if (!older.isEmpty()) {
-      throw new IllegalArgumentException(
-          "%s, but %s runs an older release that cannot read it, or has not reported its release yet%nhint: %s"
-              .formatted(found, String.join(", ", older), hint));
-    }
-  }
 }

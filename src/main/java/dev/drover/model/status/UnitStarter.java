@@ -1,4 +1,4 @@
-package dev.drover.executor.systemd;
+package dev.drover.model.status;
 
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,8 +21,7 @@ public record UnitStarter(String unit, Relation relation, String starter) {
     /** A socket, timer, path or automount unit. */
     TRIGGERS("TriggeredBy", "trigger");
 
-    /** The property of the started unit that lists the others. */
-    final String property;
+    private final String property;
 
     private final String label;
 
@@ -30,6 +29,11 @@ public record UnitStarter(String unit, Relation relation, String starter) {
       this.property = property;
       this.label = label;
     }
+
+    /** Returns the property of the started unit that lists the others. */
+    public String property() {
+ return property;
+ }
   }
 
   /** Returns the other unit with its setting, such as {@code exporter.service (Wants=)}. */
@@ -37,17 +41,5 @@ public record UnitStarter(String unit, Relation relation, String starter) {
     return "%s (%s)".formatted(starter, relation.label);
   }
 
-  /** Returns the line in a node's response. Older releases disregard a line with spaces. */
-  public String toLine() {
-    return String.join(" ", unit, relation.property, starter);
-  }
 
-  /** Reads a line of a node's response; empty if it is about something else. */
-  public static Optional<UnitStarter> parse(String line) {
-    String[] words = line.split(" ", -1);
-    return Stream.of(Relation.values())
-        .filter(relation -> words.length == 3 && relation.property.equals(words[1]))
-        .map(relation -> new UnitStarter(words[0], relation, words[2]))
-        .findFirst();
-  }
 }
