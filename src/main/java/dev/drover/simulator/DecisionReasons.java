@@ -1,5 +1,6 @@
 package dev.drover.simulator;
 
+import dev.drover.explanation.reason.FormerWording;
 import dev.drover.format.report.transition.ExplanationReport;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;

@@ -60,7 +60,8 @@ class DroverTest {
     "resource, Groups and clones:, Commands:",
     "resource create, --force, --simulate",
     "node standby, --dry-run, --force",
-    "cluster node remove, --force, '\\[DIR]'"
+    "cluster init, --worker, --agent|--output=",
+"cluster node remove, --force, '\\[DIR]'"
   })
   void helpOmitsOtherNamesAndRepetitions(String command, String shown, String hidden) {
     assertEquals(0, run((command + " --help").strip().split(" ")));
@@ -81,6 +82,20 @@ class DroverTest {
     }
     assertEquals(64, run("cluster", "renew"));
     assertEquals(64, run(("cluster renew other --directory" + shop).split(" ")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "group list, drover resource group",
+    "op defaults, drover resource op",
+    "witness, drover --help",
+    "test --sentences, drover test --help",
+    "policy apply --skip-missing, --skip-offline",
+    "migrate back --output x, --output-dir"
+  })
+  void unknownNameGetsASuggestion(String command, String suggestion) {
+    assertEquals(64, run(command.split(" ")));
+    assertThat(err.toString()).contains(suggestion);
   }
 
   @ParameterizedTest

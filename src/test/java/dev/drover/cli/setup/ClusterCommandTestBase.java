@@ -65,7 +65,7 @@ abstract class ClusterCommandTestBase {
       "box=box.example",
       "--days",
       "30",
-      "--output",
+      "--output-dir",
       folder.toString()
     };
   }

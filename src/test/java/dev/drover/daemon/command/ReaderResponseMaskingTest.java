@@ -1,5 +1,8 @@
 package dev.drover.daemon.command;
 
+import java.util.List;
+import dev.drover.protocol.ResponseData;
+import dev.drover.protocol.ReportedEvent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.model.config.Configuration;
@@ -12,13 +15,12 @@ import org.junit.jupiter.api.Test;
 
 class ReaderResponseMaskingTest {
   private static String shown(OperatorRole role, String command, String text) {
+    return mask(role, command, CommandResponse.ok(text)).text();
+  }
+
+  private static CommandResponse mask(OperatorRole role, String command, CommandResponse response) {
     PeerIdentity sender = new PeerIdentity("ring", role.certificateRole(), "ann");
-    return ReaderResponseMasking.mask(
-            sender,
-            command,
-            CommandResponse.ok(text),
-            new ClusterState(Configuration.EMPTY, ClusterStateSnapshot.empty().status()))
-        .text();
+    return ReaderResponseMasking.mask(sender, command, response, new ClusterState(Configuration.EMPTY, ClusterStateSnapshot.empty().status()));
   }
 
   @Test
@@ -41,6 +43,16 @@ class ReaderResponseMaskingTest {
     assertEquals(
         "  * `db_password` of a is `***`",
         shown(OperatorRole.READ, "status", "  * `db_password` of a is `geheim`"));
+  }
+
+  @Test
+  void readersSeeNoSecretsInTheDataOfEvents() {
+    var event = new ReportedEvent(7, 0, false, "attribute `api_token` of a is `geheim`", "");
+    CommandResponse response = CommandResponse.ok("").withData(ResponseData.ofEvents(List.of(event)));
+
+    assertEquals(
+        List.of(event.withText("attribute `api_token` of a is `***`")),
+        mask(OperatorRole.READ, "events", response).result().events());
   }
 
   @Test

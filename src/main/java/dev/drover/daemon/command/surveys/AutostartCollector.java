@@ -1,13 +1,12 @@
 package dev.drover.daemon.command.surveys;
 
-import dev.drover.model.status.Autostarts;
 import dev.drover.protocol.TypedResults;
+import dev.drover.model.status.Autostarts;
+import dev.drover.analysis.diagnosis.SingleNodeServices;
+import dev.drover.analysis.diagnosis.UnitStarters;
 import dev.drover.daemon.command.surveys.NodeSurvey.Question;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
-import dev.drover.daemon.diagnosis.SingleNodeServices;
-import dev.drover.daemon.diagnosis.UnitStarters;
-import dev.drover.model.status.UnitStarter;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.fact.StartedByOtherUnit;
