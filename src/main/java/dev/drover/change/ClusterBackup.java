@@ -100,12 +100,9 @@ public record ClusterBackup(
    */
   public Map<String, String> toFiles(String cluster, Instant time) {
     Map<String, String> files = new LinkedHashMap<>();
-    
+
     StoredRules stored = new StoredRules(rules);
-    files.put(
-        ABOUT,
-        "cluster: %s%ntime: \"%s\"%nformat: %s%n"
-            .formatted(cluster, time, FORMAT));
+    files.put(ABOUT, "cluster: %s%ntime: \"%s\"%nformat: %s%n".formatted(cluster, time, FORMAT));
     files.put(new ShownConfiguration(0, configuration).fileName(), configuration);
     files.put(
         CHANGES, CHANGES_COMMENT + lines(overrides.stream().map(ClusterBackup::toNode).toList()));

@@ -207,7 +207,7 @@ public final class ClusterStore implements ConfigurationStore {
     return ChangedChecks.tryIn(this, configuration);
   }
 
-  /** Returns the overrides as they were read last.  */
+  /** Returns the overrides as they were read last. */
   public List<ConfigurationOverride> overrides() {
     return shown.overrides();
   }
@@ -217,7 +217,8 @@ public final class ClusterStore implements ConfigurationStore {
       ConfigurationText configuration, List<ConfigurationOverride> removedOverrides)
       throws IOException {
     if (!configuration.text().equals(shown.text())) {
-      return apply(new ApplyConfiguration(toFile(configuration), shown.index(), removals(removedOverrides)));
+      return apply(
+          new ApplyConfiguration(toFile(configuration), shown.index(), removals(removedOverrides)));
     }
     if (!removedOverrides.isEmpty()) {
       removeOverrides(removedOverrides);
@@ -248,7 +249,9 @@ public final class ClusterStore implements ConfigurationStore {
     }
     long index = requireCommitted(response).index();
     List<ConfigurationOverride> remaining =
-        shown.overrides().stream().filter(each -> change.removals().stream().noneMatch(each::hasSameSubject)).toList();
+        shown.overrides().stream()
+            .filter(each -> change.removals().stream().noneMatch(each::hasSameSubject))
+            .toList();
     shown = new ShownConfiguration(index, change.file().text(), remaining);
     return response.withText("applied, the configuration's index is " + index + warning);
   }

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code --safe} and {@code --no-outage}, which judge the forecast of a change. */
@@ -45,13 +44,14 @@ final class ForecastJudge {
         .or(() -> checkUnpredictable(unpredictable));
   }
 
-
-  private Optional<CommandResponse> checkDisturbed(ChangePreview preview, ForecastSummary forecast) {
+  private Optional<CommandResponse> checkDisturbed(
+      ChangePreview preview, ForecastSummary forecast) {
     List<String> others = others(preview.disturbed());
     if (!mode.isSafe() || others.isEmpty()) {
       return Optional.empty();
     }
-    String alternative = forecast.outages().isEmpty()
+    String alternative =
+        forecast.outages().isEmpty()
             ? ", or use `--no-outage` instead to refuse only an outage"
             : "";
     return reject(

@@ -115,8 +115,7 @@ public record LocationChange(LocationRequest request) {
       return false;
     }
     boolean mayClearLocation =
-        locations.stream()
-            .anyMatch(each -> request.clears(each.name(), each.role()));
+        locations.stream().anyMatch(each -> request.clears(each.name(), each.role()));
     return !mayClearLocation
         && PacemakerMoves.findIds(configuration, request.resource(), request::clears).isEmpty();
   }

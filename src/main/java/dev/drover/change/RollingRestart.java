@@ -67,7 +67,7 @@ public final class RollingRestart {
     if (root == null) {
       return Optional.empty();
     }
-    
+
     CommandResponse preview =
         store.request(new BeginRestart(resource, timeout, store.isForced(), true));
     if (preview.succeeded() && preview.result().preview() == null) {
@@ -94,7 +94,6 @@ public final class RollingRestart {
         .filter(root -> NameCheck.namesWithin(root).contains(resource))
         .findFirst();
   }
-
 
   private CommandResponse begin() throws IOException {
     CommandResponse response =

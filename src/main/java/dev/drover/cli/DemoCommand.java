@@ -1,7 +1,5 @@
 package dev.drover.cli;
 
-import dev.drover.protocol.TypedResults;
-import dev.drover.protocol.ReportedEvent;
 import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.JavaProgram;
@@ -16,6 +14,8 @@ import dev.drover.format.InputException;
 import dev.drover.format.PackagedText;
 import dev.drover.loading.DefaultScheduler;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
+import dev.drover.protocol.ReportedEvent;
+import dev.drover.protocol.TypedResults;
 import dev.drover.setup.ClusterFolder;
 import dev.drover.setup.NewClusterNodes;
 import dev.drover.transport.peer.PeerRole;
@@ -171,7 +171,8 @@ final class DemoCommand implements Callable<Integer> {
 
     @Override
     public List<ReportedEvent> events(long afterIndex) throws IOException {
-      return TypedResults.eventsIn(FailedCommandException.requireSuccess(client.send(new ShowEvents(afterIndex, true))));
+      return TypedResults.eventsIn(
+          FailedCommandException.requireSuccess(client.send(new ShowEvents(afterIndex, true))));
     }
   }
 }

@@ -2,7 +2,6 @@ package dev.drover.cli;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IModelTransformer;

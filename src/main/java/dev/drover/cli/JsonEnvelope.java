@@ -16,8 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Prints JSON for the commands that have none of their own, and for errors. */
 final class JsonEnvelope {
   /** These run until a signal ends them, so they have no result. */
-  static final Set<String> SERVERS =
-      Set.of("daemon", "worker", "agent", "console", "demo");
+  static final Set<String> SERVERS = Set.of("daemon", "worker", "agent", "console", "demo");
 
   private static final String OPTION = "--output-as";
   private static final String MIXIN = "envelope";

@@ -7,7 +7,6 @@ import dev.drover.format.InputException;
 import dev.drover.format.Prose;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ListRecordings;
-import dev.drover.protocol.OperatorRequest.ShowConfigurationIndex;
 import dev.drover.protocol.OperatorRequest.ShowRecordedRules;
 import dev.drover.protocol.OperatorRequest.ShowRecording;
 import dev.drover.recording.RecordedRules;
@@ -135,7 +134,7 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
   private RecordingList list(String member, Instant since) throws IOException {
     CommandSession session = session(member);
     CommandResponse response = session.send(new ListRecordings(member, since));
-    
+
     try {
       return decode(response, "the history of " + member, RecordingList.class);
     } catch (InputException invalid) {

@@ -22,8 +22,8 @@ final class AssignmentMark {
   }
 
   /**
-   * Whether a record is that of an assignment; never in data of an older release. A leader
-   * may repeat an assignment under a later decision, and may use its number again after a restart.
+   * Whether a record is that of an assignment; never in data of an older release. A leader may
+   * repeat an assignment under a later decision, and may use its number again after a restart.
    */
   static boolean matches(OperationRecord pending, OperationAssignment assignment) {
     String decision = pending.attributes().getOrDefault(DECISION, "");

@@ -190,11 +190,8 @@ final class MemberParts {
             fencing,
             networkCheck,
             messaging.protocolVersions(),
-            new FencingSchedule(
-                context,
-                replicatedState,
-                membership,
-                failureDetector.restarts()), member,
+            new FencingSchedule(context, replicatedState, membership, failureDetector.restarts()),
+            member,
             peer -> member.reachabilityChanged(peer, false),
             member::fencingFailedWithoutLeader,
             member::isClosed);

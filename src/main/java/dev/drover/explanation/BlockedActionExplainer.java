@@ -393,9 +393,7 @@ final class BlockedActionExplainer {
                 .flatMap(context::capacitiesUsedBy)
                 .findAny()
                 .isPresent();
-    return isMutual
-        ? Relation.NEEDS_ROOM_FIRST.of(starting, stopping)
-        : impossible;
+    return isMutual ? Relation.NEEDS_ROOM_FIRST.of(starting, stopping) : impossible;
   }
 
   /** Returns the action that a cause names. For a group or clone, it is that of a primitive. */

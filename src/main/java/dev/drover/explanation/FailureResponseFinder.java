@@ -52,11 +52,7 @@ final class FailureResponseFinder {
     return findSetting(primitive, failure.task())
         .filter(WITHOUT_RESTART::contains)
         .filter(value -> !value.equals("fence") || context.fencing.isDisabled())
-        .map(
-            value ->
-                new Pair(reason, Joint.AND, describe(value))
-                    .referringTo(List.of(failures))
-                    )
+        .map(value -> new Pair(reason, Joint.AND, describe(value)).referringTo(List.of(failures)))
         .orElse(reason);
   }
 

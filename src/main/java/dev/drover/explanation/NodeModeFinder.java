@@ -2,7 +2,6 @@ package dev.drover.explanation;
 
 import dev.drover.explanation.reason.Reason;
 import dev.drover.explanation.reason.Reason.Relation;
-import dev.drover.explanation.reason.Reason.Topic;
 import dev.drover.model.fact.ClusterOption;
 import dev.drover.model.fact.InMaintenance;
 import dev.drover.model.fact.NodeAttribute;
@@ -37,14 +36,8 @@ final class NodeModeFinder {
   Optional<Reason> explain(NodeAssessment node) {
     String name = node.name();
     return node.standby()
-        ? findStandbyRule(node)
-            .map(rule -> Relation.STANDBY_BY_RULE.of(name, rule))
-        : findMaintenanceRule(node)
-            .map(
-                rule ->
-                    Relation.MAINTENANCE_BY_RULE
-                        .of(name, rule)
-                        );
+        ? findStandbyRule(node).map(rule -> Relation.STANDBY_BY_RULE.of(name, rule))
+        : findMaintenanceRule(node).map(rule -> Relation.MAINTENANCE_BY_RULE.of(name, rule));
   }
 
   /** A rule that reads the mode's own attribute or option only follows an operator. */

@@ -1,7 +1,6 @@
 package dev.drover.explanation;
 
 import dev.drover.explanation.reason.Answer;
-import dev.drover.explanation.reason.FormerWording;
 import dev.drover.explanation.reason.Reason;
 import dev.drover.explanation.reason.Reason.Arrived;
 import dev.drover.explanation.reason.Sentences;
@@ -163,7 +162,7 @@ public final class OnDemandExplanation implements DecisionExplanation {
                   return stopped.findAll(primitive, answer.reason()).map(answer::because);
                 });
     Stream<Answer> own =
-        Stream.of(answer(name),  answerNamingGroup(name))
+        Stream.of(answer(name), answerNamingGroup(name))
             .flatMap(Optional::stream)
             .distinct()
             .flatMap(
@@ -179,7 +178,6 @@ public final class OnDemandExplanation implements DecisionExplanation {
         ? Optional.empty()
         : Optional.of(new ResourceExplainer(context(), name).answerNamingGroup());
   }
-
 
   /** Returns the first sentence about a resource or node, before it is put into words. */
   Optional<Answer> answer(String name) {

@@ -149,11 +149,7 @@ final class PastEventFinder {
                                 .map(failure -> Map.entry(each.baseName(), failure.lastChange()))
                                 .stream()))
         .max(Map.Entry.comparingByValue())
-        .map(
-            last ->
-                Relation.FAILED_ON
-                    .of(last.getKey(), move.source())
-                    );
+        .map(last -> Relation.FAILED_ON.of(last.getKey(), move.source()));
   }
 
   /** Names the resource of an operator's command, if the primitive only follows it. */

@@ -266,8 +266,7 @@ final class PromotionExplainer {
       Reason obstacles =
           past.addSince(
               new Each(excluded, left), first, Role.PROMOTED, nodeName(chosen), excluded.keySet());
-      return findScoreOfConstraint(clone, chosen, excluded)
-          .orElse(obstacles);
+      return findScoreOfConstraint(clone, chosen, excluded).orElse(obstacles);
     }
     excluded
         .keySet()

@@ -196,7 +196,6 @@ final class StoppedResourceExplainer {
         .flatMap(reasons -> reasons);
   }
 
-
   /** Returns why a primitive does not run. */
   StopReason explain(ResourceAssessment primitive) {
     return explain(primitive, new HashSet<>());
@@ -362,9 +361,7 @@ final class StoppedResourceExplainer {
                         && via.link() == Link.MEMBER_BANNED
                         && via.name().equals(primitive.baseName()));
     return isCause
-        ? explainNodes(primitive, true)
-            .map(StopReason::stopped)
-            .orElse(byPrimary)
+        ? explainNodes(primitive, true).map(StopReason::stopped).orElse(byPrimary)
         : byPrimary;
   }
 

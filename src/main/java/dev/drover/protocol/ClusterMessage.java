@@ -121,8 +121,10 @@ public sealed interface ClusterMessage {
    * @param isLogOpen whether the member has opened its log, and needs no answer
    * @param asksToJoin whether the log is empty and the member asks to join the cluster
    * @param hasFoundedCluster whether the member founded the cluster since its machine was booted
-   * @param protocolVersion the member's {@link MessageCodec#VERSION}; null from an unsupported member that announces none
-   * @param hasEntry whether the log has ever had an entry, or the member keeps a previous log; null if an unsupported member does not tell
+   * @param protocolVersion the member's {@link MessageCodec#VERSION}; null from an unsupported
+   *     member that announces none
+   * @param hasEntry whether the log has ever had an entry, or the member keeps a previous log; null
+   *     if an unsupported member does not tell
    * @param changesAlone the changes by operators since the member has taken over without fencing;
    *     null unless it leads such a log
    * @param damagedEpoch the latest epoch of the logs that the member has set aside and not replaced

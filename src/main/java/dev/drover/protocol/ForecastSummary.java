@@ -23,7 +23,7 @@ public record ForecastSummary(
         .result();
   }
 
-  /** Returns the summary in a response.  */
+  /** Returns the summary in a response. */
   public static Optional<ForecastSummary> in(CommandResponse response) {
     return Optional.ofNullable(response.result().preview()).map(ChangePreview::forecast);
   }

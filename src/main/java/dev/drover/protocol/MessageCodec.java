@@ -48,9 +48,7 @@ import org.jspecify.annotations.Nullable;
  * understand each other.
  */
 public final class MessageCodec {
-  /**
-   * The version of the protocol. {@link Capability} says what supported releases may lack.
-   */
+  /** The version of the protocol. {@link Capability} says what supported releases may lack. */
   public static final int VERSION = 8;
 
   /** The type with number 1 comes first; new types are added at the end. */

@@ -35,7 +35,7 @@ public record OperationReport(
   public static final long NO_SERIAL = 0;
 
   /**
-   * The result of a start or promotion of an earlier daemon, if a monitor does not find its role. 
+   * The result of a start or promotion of an earlier daemon, if a monitor does not find its role.
    */
   public static final OperationResult INTERRUPTED =
       new OperationResult(
@@ -52,7 +52,7 @@ public record OperationReport(
 
   /**
    * Reports that something outside the cluster has started a unit, as the changed result of a
-   * probe. 
+   * probe.
    *
    * @param last the probe or stop after which the unit was stopped
    */

@@ -31,8 +31,8 @@ public sealed interface OperatorRequest {
   record Encoded(String verb, CommandArguments arguments) {}
 
   /**
-   * Encodes the request with a verb that every supported leader knows. A
-   * record without a {@link Verb} overrides this, and has a method {@code read}.
+   * Encodes the request with a verb that every supported leader knows. A record without a {@link
+   * Verb} overrides this, and has a method {@code read}.
    */
   default Encoded encode() {
     return new Encoded(verbOf(getClass()), ArgumentBinding.write(this));
@@ -764,7 +764,7 @@ public sealed interface OperatorRequest {
   record ShowAgentMetadata(String agent) implements OperatorRequest {}
 
   /**
-   * A change that the leader rejects if its forecast is outdated. 
+   * A change that the leader rejects if its forecast is outdated.
    *
    * @param basis from the {@link ForecastSummary}
    */
@@ -847,8 +847,7 @@ public sealed interface OperatorRequest {
     }
   }
 
-
-  /** Explains why a resource or node is as it is.  */
+  /** Explains why a resource or node is as it is. */
   record ExplainSubject(String subject, ReportForm form) implements OperatorRequest {
     public static final String VERB = "why";
 

@@ -1,7 +1,5 @@
 package dev.drover.protocol;
 
-import dev.drover.model.status.Autostarts;
-import java.util.Map;
 import dev.drover.format.report.ChangeSummary;
 import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.model.StoredName;
@@ -12,16 +10,18 @@ import dev.drover.model.plan.PlannedChange.NodeChange;
 import dev.drover.model.plan.PlannedChange.NodeChangeKind;
 import dev.drover.model.plan.PlannedChange.ResourceChange;
 import dev.drover.model.plan.PlannedChange.ResourceChangeKind;
+import dev.drover.model.status.Autostarts;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.transport.peer.NodeList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a response that programs read; the text of a response is for people. Operators receive it unmasked, so it contains no secrets, except in the texts of events.
+ * The part of a response that programs read; the text of a response is for people. Operators
+ * receive it unmasked, so it contains no secrets, except in the texts of events.
  *
  * @param configuration describes the configuration that the text shows
  * @param preview what a change would cause; null if that is unknown
@@ -76,7 +76,16 @@ public record ResponseData(
   /** Returns the data with a list of nodes. */
   public ResponseData withNodes(NodeList list) {
     return new ResponseData(
-        configuration, preview, change, isUnknownCommand, list, release, disabledUnit, events, valuesByNode, autostarts);
+        configuration,
+        preview,
+        change,
+        isUnknownCommand,
+        list,
+        release,
+        disabledUnit,
+        events,
+        valuesByNode,
+        autostarts);
   }
 
   /** The data of a response that has none. */
@@ -120,7 +129,6 @@ public record ResponseData(
     public ChangePreview(boolean hasActions, List<String> disturbed, List<String> warnings) {
       this(hasActions, disturbed, warnings, List.of(), null);
     }
-
 
     /** Returns the preview of a decision, with further warnings. */
     public static ChangePreview of(Decision decision, List<String> otherWarnings) {

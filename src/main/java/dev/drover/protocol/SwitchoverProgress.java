@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text the same for people, with the cause of a failure
  * @param phase null until the service has arrived or failed, and if this leader has not ended the
- *     switchover itself. 
+ *     switchover itself.
  */
 public record SwitchoverProgress(Stage stage, String text, @Nullable Phase phase) {
   /** The stages of a switchover. A command of the last release could not read a further one. */

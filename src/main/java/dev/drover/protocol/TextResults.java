@@ -28,7 +28,11 @@ final class TextResults {
   private TextResults() {}
 
   static List<ReportedEvent> readEvents(String text) {
-    return text.lines().map(EVENT::matcher).filter(Matcher::matches).map(TextResults::toEvent).toList();
+    return text.lines()
+        .map(EVENT::matcher)
+        .filter(Matcher::matches)
+        .map(TextResults::toEvent)
+        .toList();
   }
 
   private static ReportedEvent toEvent(Matcher line) {
@@ -61,7 +65,8 @@ final class TextResults {
   }
 
   static String write(Autostarts autostarts) {
-    return Stream.concat(autostarts.atBoot().stream(), autostarts.starters().stream().map(TextResults::write))
+    return Stream.concat(
+            autostarts.atBoot().stream(), autostarts.starters().stream().map(TextResults::write))
         .collect(Collectors.joining("\n"));
   }
 

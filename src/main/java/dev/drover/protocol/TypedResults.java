@@ -29,6 +29,7 @@ public final class TypedResults {
 
   /** Creates the response that {@link #autostartsIn} reads. */
   public static CommandResponse toResponse(Autostarts autostarts) {
-    return CommandResponse.ok(TextResults.write(autostarts)).withData(ResponseData.ofAutostarts(autostarts));
+    return CommandResponse.ok(TextResults.write(autostarts))
+        .withData(ResponseData.ofAutostarts(autostarts));
   }
 }

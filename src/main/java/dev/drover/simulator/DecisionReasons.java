@@ -1,6 +1,5 @@
 package dev.drover.simulator;
 
-import dev.drover.explanation.reason.FormerWording;
 import dev.drover.format.report.transition.ExplanationReport;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;
@@ -187,7 +186,6 @@ public final class DecisionReasons {
   /** Returns whether a reason contains the words, in upper or lower case. */
   public static boolean anyContains(Stream<String> reasons, String words) {
     String wanted = words.toLowerCase(Locale.ROOT);
-    return reasons
-        .anyMatch(reason -> reason.toLowerCase(Locale.ROOT).contains(wanted));
+    return reasons.anyMatch(reason -> reason.toLowerCase(Locale.ROOT).contains(wanted));
   }
 }

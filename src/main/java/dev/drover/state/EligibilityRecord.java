@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records on which nodes a primitive must not be promoted. The record consists of overrides: a mark is a node attribute, and the version is
- * stored like a cluster option that no rule reads.
+ * Records on which nodes a primitive must not be promoted. The record consists of overrides: a mark
+ * is a node attribute, and the version is stored like a cluster option that no rule reads.
  *
  * @param version {@link #NO_VERSION} if there is no record; marks bind even then
  * @param marks the overrides that mark nodes

@@ -68,7 +68,8 @@ public sealed interface LogEntry {
    * @param events descriptions of what happened, one line each
    * @param fencingRecords the fencings that have completed
    * @param time in milliseconds since 1970
-   * @param problems the positions of events that an operator should look at, from 0; null in data of an older release
+   * @param problems the positions of events that an operator should look at, from 0; null in data
+   *     of an older release
    * @param authors the operators of commands, by the text of their events; null if there is none
    */
   record StatusChange(

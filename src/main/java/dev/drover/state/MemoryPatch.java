@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The changes of the cluster's memory; a part is null if it has not changed.
  *
- * @param signers all records, changed or not; null if there are none. So an entry in data of release 0.5.0, which has not kept them up to date, erases them.
+ * @param signers all records, changed or not; null if there are none. So an entry in data of
+ *     release 0.5.0, which has not kept them up to date, erases them.
  */
 public record MemoryPatch(
     @Nullable MapPatch<Fencing> fencings,

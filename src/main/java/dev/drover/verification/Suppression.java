@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  */
 public record Suppression(
     String check, Set<String> subjects, String reason, SubjectKind ownerKind, String owner) {
-  /** Begins the name of the option or attribute.  */
+  /** Begins the name of the option or attribute. */
   public static final String PREFIX = "x-suppress-";
 
   private static final Pattern ARGUMENT =

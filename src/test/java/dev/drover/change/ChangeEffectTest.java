@@ -150,7 +150,6 @@ class ChangeEffectTest {
         .contains("does not settle");
   }
 
-
   @Test
   void forecastDoesNotRelyOnAPendingFencing() throws InputException {
     StepReport step = run(PAIR, "time-passes: 5s");

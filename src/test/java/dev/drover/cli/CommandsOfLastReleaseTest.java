@@ -13,7 +13,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Tests that every command and option in the manual of the last release still exists, because scripts use them.
+ * Tests that every command and option in the manual of the last release still exists, because
+ * scripts use them.
  */
 class CommandsOfLastReleaseTest {
   private static final Path FILE = Path.of("src/test/resources/formats/documented-commands.txt");

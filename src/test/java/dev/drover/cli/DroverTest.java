@@ -61,7 +61,7 @@ class DroverTest {
     "resource create, --force, --simulate",
     "node standby, --dry-run, --force",
     "cluster init, --worker, --agent|--output=",
-"cluster node remove, --force, '\\[DIR]'"
+    "cluster node remove, --force, '\\[DIR]'"
   })
   void helpOmitsOtherNamesAndRepetitions(String command, String shown, String hidden) {
     assertEquals(0, run((command + " --help").strip().split(" ")));

@@ -270,7 +270,6 @@ class FirstSentenceTest {
         .doesNotContain("stonith confirm");
   }
 
-
   @Test
   void namesTheRuleOfAPolicyAndTheEndOfItsWait() {
     DecisionExplanation explanation =

@@ -167,7 +167,8 @@ class MaintainerScriptsTest {
   /** During an upgrade, the scripts of release 0.7.0 remove the guards unless they find it. */
   @Test
   void unitDeclaresTheStartGuards() throws IOException {
-    assertThat(Files.readAllLines(Path.of("packaging/drover.service"))).contains("X-DroverStartGuards=yes");
+    assertThat(Files.readAllLines(Path.of("packaging/drover.service")))
+        .contains("X-DroverStartGuards=yes");
   }
 
   private void createGuard() throws IOException {

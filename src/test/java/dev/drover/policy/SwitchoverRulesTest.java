@@ -133,9 +133,7 @@ class SwitchoverRulesTest {
                 given.has("unsettled"))));
     if (!given.has("returning")) {
       session.insertAll(
-          List.of(
-              new ObservedReturn(
-                  given.text("haltedChain"), "", given.text("thirdNode"))));
+          List.of(new ObservedReturn(given.text("haltedChain"), "", given.text("thirdNode"))));
     }
     if (given.has("silent")) {
       session.insertAll(

@@ -29,7 +29,8 @@ class CapabilityTest {
         RELEASE.matcher(Files.readString(RELEASES)).results().map(found -> found.group(1)).toList();
 
     assertThat(Capability.OLDEST_RELEASE)
-        .as("after a release, set this and the version of SUPPORTED_RELEASE to those of the release")
+        .as(
+            "after a release, set this and the version of SUPPORTED_RELEASE to those of the release")
         .isEqualTo(releases.get(releases.size() - 1));
   }
 

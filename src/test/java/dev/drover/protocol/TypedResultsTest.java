@@ -35,8 +35,10 @@ class TypedResultsTest {
   @Test
   void resultsDoNotDependOnTheText() throws IOException {
     assertThat(TypedResults.eventsIn(received(ResponseData.ofEvents(EVENTS)))).isEqualTo(EVENTS);
-    assertThat(TypedResults.valuesByNodeIn(received(ResponseData.ofValuesByNode(VALUES)))).isEqualTo(VALUES);
-    assertThat(TypedResults.autostartsIn(received(ResponseData.ofAutostarts(AUTOSTARTS)))).isEqualTo(AUTOSTARTS);
+    assertThat(TypedResults.valuesByNodeIn(received(ResponseData.ofValuesByNode(VALUES))))
+        .isEqualTo(VALUES);
+    assertThat(TypedResults.autostartsIn(received(ResponseData.ofAutostarts(AUTOSTARTS))))
+        .isEqualTo(AUTOSTARTS);
   }
 
   @Nested

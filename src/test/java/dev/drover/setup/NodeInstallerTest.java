@@ -125,7 +125,8 @@ class NodeInstallerTest {
     installer("bob=[fd00::2]", PeerRole.WORKER).reinstall(new ClusterFolder(Path.of("shop")));
 
     assertThat(commands.get(2))
-        .containsSubsequence("ExecStart=/usr/bin/drover worker --site /etc/drover/site.yaml", START);
+        .containsSubsequence(
+            "ExecStart=/usr/bin/drover worker --site /etc/drover/site.yaml", START);
   }
 
   @Test

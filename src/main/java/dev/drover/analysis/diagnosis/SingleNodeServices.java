@@ -1,6 +1,5 @@
 package dev.drover.analysis.diagnosis;
 
-import dev.drover.model.status.Autostarts;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
@@ -8,8 +7,8 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.StartsAtBoot;
+import dev.drover.model.status.Autostarts;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

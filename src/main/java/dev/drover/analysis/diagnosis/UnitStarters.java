@@ -1,17 +1,16 @@
 package dev.drover.analysis.diagnosis;
 
-import java.util.Comparator;
-import dev.drover.model.status.Autostarts;
 import dev.drover.executor.UnitName;
-import dev.drover.model.status.UnitStarter;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.ColocationConstraint;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.GuardedUnits;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.fact.StartedByOtherUnit;
+import dev.drover.model.status.Autostarts;
+import dev.drover.model.status.UnitStarter;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +60,12 @@ public final class UnitStarters {
     List<StartedByOtherUnit> facts = new ArrayList<>();
     new TreeMap<>(answers)
         .forEach(
-            (node, found) -> found.starters().stream().sorted(Comparator.comparing(UnitStarter::unit).thenComparing(starter -> starter.relation().property()).thenComparing(UnitStarter::starter))
+            (node, found) ->
+                found.starters().stream()
+                    .sorted(
+                        Comparator.comparing(UnitStarter::unit)
+                            .thenComparing(starter -> starter.relation().property())
+                            .thenComparing(UnitStarter::starter))
                     .forEach(starter -> add(node, starter, facts)));
     return facts;
   }

@@ -1,6 +1,5 @@
 package dev.drover.analysis.observation;
 
-import dev.drover.model.status.Autostarts;
 import dev.drover.format.Prose;
 import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
@@ -10,6 +9,7 @@ import dev.drover.model.NodeKind;
 import dev.drover.model.SessionState;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.status.Autostarts;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.OperationAssignment;
 import dev.drover.state.ConfigurationOverride;
@@ -19,7 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param slowOperations the operations that have had no result for a while, but are not overdue
  * @param otherNodes all other members, witnesses and worker nodes
  * @param conditions what nodes reported about their machines, by node name
- * @param autostartedServices what nodes start by themselves, by node
- *     name
+ * @param autostartedServices what nodes start by themselves, by node name
  * @param rulesProblem why the cluster's rules are not used; null if they are
  * @param otherProblems what the cluster's own rules lack in this release, and a change of nodes in
  *     progress

@@ -7,20 +7,13 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.AwaitsHandover;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
-import dev.drover.model.problem.ProblemText;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.signer.HandoverWait;
-import dev.drover.model.signer.KeyEndpoint;
-import dev.drover.model.signer.OtherSignerCodes;
 import dev.drover.model.signer.SignerConfig;
-import dev.drover.model.signer.ValidatorKey;
 import dev.drover.model.status.NodeState;
-import dev.drover.protocol.Capability;
 import dev.drover.rules.source.StoredRules;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.BiPredicate;
-import java.util.stream.Stream;
 
 /** Finds the signers that wait for a block, and what keeps a handover from working. */
 public final class HandoverProblems extends ProblemSearch {
@@ -30,7 +23,6 @@ public final class HandoverProblems extends ProblemSearch {
   public HandoverProblems(ClusterObservation observation) {
     super(observation);
   }
-
 
   /** Returns a problem for each signer, if the stored rules are a copy from before the handover. */
   public static List<ClusterProblem> findMissingRules(

@@ -71,9 +71,7 @@ public final class RestartSupervisor {
             .orElse(null);
     if (record == null || free == null) {
       String cause =
-          record == null
-              ? "its stored progress is missing"
-              : "it is no longer a promotable clone";
+          record == null ? "its stored progress is missing" : "it is no longer a promotable clone";
       String text = "the restart of %s has failed: %s".formatted(override.target(), cause);
       return new RestartStep(
           new RestartProgress(record == null ? 0 : record.begunAt(), Stage.FAILED, text),

@@ -26,7 +26,6 @@ public final class SwitchoverPolicy {
   /** Runs the rules of a decision, or the built-in ones, on some facts. */
   private final BiFunction<ConfigurationChecks, List<Object>, List<SwitchoverVerdict>> rules;
 
-
   public SwitchoverPolicy(
       BiFunction<ConfigurationChecks, List<Object>, List<SwitchoverVerdict>> rules) {
     this.rules = rules;

@@ -1,6 +1,5 @@
 package dev.drover.cli.archive;
 
-import dev.drover.protocol.TypedResults;
 import dev.drover.change.FailedCommandException;
 import dev.drover.change.ShownConfiguration;
 import dev.drover.client.ClusterAccess;
@@ -16,12 +15,12 @@ import dev.drover.model.config.Secrets;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
 import dev.drover.protocol.OperatorRequest.ShowStatus;
+import dev.drover.protocol.TypedResults;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteFileReader;
 import dev.drover.transport.peer.SiteFileWriter;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,10 +1,5 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.model.config.Secrets;
-import dev.drover.format.yaml.ProblemCollector;
-import dev.drover.format.yaml.YamlTreeReader;
-import dev.drover.format.yaml.YamlNodes;
-import dev.drover.format.yaml.YamlNode;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.ConfigurationChange;
 import dev.drover.cli.common.CommandSender;
@@ -14,8 +9,13 @@ import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
+import dev.drover.format.yaml.ProblemCollector;
+import dev.drover.format.yaml.YamlNode;
+import dev.drover.format.yaml.YamlNodes;
+import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.CompoundDuration;
 import dev.drover.model.DurationParser;
+import dev.drover.model.config.Secrets;
 import dev.drover.protocol.OperatorRequest.ListAttributes;
 import dev.drover.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.protocol.OperatorRequest.SetAttribute;
@@ -121,7 +121,8 @@ public final class AttributeCommand extends CommandWithSubcommands {
       // The list of overrides has no values, because they may be secret.
       if (value != null
           && store.overrides().stream().anyMatch(override::hasSameSubject)
-          && !value.equals(Secrets.MASK) && value.equals(findPermanentValue(store, node, name))) {
+          && !value.equals(Secrets.MASK)
+          && value.equals(findPermanentValue(store, node, name))) {
         store.requireCurrent();
         return sender.print(ConfigurationChange.UNCHANGED);
       }
@@ -134,7 +135,8 @@ public final class AttributeCommand extends CommandWithSubcommands {
   private static @Nullable String findPermanentValue(ClusterStore store, String node, String name)
       throws IOException, InputException {
     YamlNode attributes =
-        YamlTreeReader.parse(store.send(new ListAttributes(node)), new ProblemCollector("the attributes"));
+        YamlTreeReader.parse(
+            store.send(new ListAttributes(node)), new ProblemCollector("the attributes"));
     YamlNode permanent = YamlNodes.get(YamlNodes.asMap(attributes), "permanent");
     return YamlNodes.getText(YamlNodes.asMap(permanent), name);
   }

@@ -16,7 +16,6 @@ import dev.drover.change.OutageLimit;
 import dev.drover.change.RollingRestart;
 import dev.drover.change.TicketChange;
 import dev.drover.change.edit.ConfigurationEdit;
-import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.OutageGuard;
 import dev.drover.cli.common.UsageException;
@@ -313,5 +312,4 @@ public final class ChangeOptions {
       spec.commandLine().getOut().flush();
     }
   }
-
 }

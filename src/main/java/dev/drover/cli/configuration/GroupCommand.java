@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Implements  {@code drover resource group}. */
+/** Implements {@code drover resource group}. */
 @Command(name = "group", description = "Manage groups: resources that run together, in order.")
 public final class GroupCommand extends CommandWithSubcommands {
 

@@ -1,12 +1,12 @@
 package dev.drover.cli.console;
 
-import dev.drover.protocol.TypedResults;
-import dev.drover.protocol.ReportedEvent;
-import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.format.DurationFormat;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
 import dev.drover.protocol.OperatorRequest.ShowStatus;
+import dev.drover.protocol.ReportedEvent;
+import dev.drover.protocol.TypedResults;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,7 +43,8 @@ final class StatusWatcher {
   /** Port: sends queries to the cluster. */
   interface Cluster {
     /** Returns the response to a query, which has succeeded. */
- CommandResponse send(OperatorRequest request, Duration timeout) throws IOException, TimeoutException;
+    CommandResponse send(OperatorRequest request, Duration timeout)
+        throws IOException, TimeoutException;
 
     /** Connects again, and thereby to a member that still answers. */
     void reconnect() throws IOException;
@@ -121,12 +122,13 @@ final class StatusWatcher {
 
   private boolean hasNoNewEvents() {
     try {
-      List<ReportedEvent> events = TypedResults.eventsIn(cluster.send(new ShowEvents(lastEventIndex, true), EVENTS_TIMEOUT));
+      List<ReportedEvent> events =
+          TypedResults.eventsIn(cluster.send(new ShowEvents(lastEventIndex, true), EVENTS_TIMEOUT));
       if (!events.isEmpty()) {
         lastEventIndex = events.get(events.size() - 1).index();
       }
       return events.isEmpty();
-    } catch (IOException | TimeoutException  unknown) {
+    } catch (IOException | TimeoutException unknown) {
       // Events need a leader, but every member can show a status.
       return false;
     }

@@ -1,12 +1,12 @@
 package dev.drover.cli.demo;
 
-import dev.drover.protocol.ReportedEvent;
 import dev.drover.change.Polling;
 import dev.drover.cli.demo.DemoMachines.DummyServiceKiller;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
+import dev.drover.protocol.ReportedEvent;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -249,7 +249,8 @@ public final class DemoCluster implements AutoCloseable {
     private void printEvent(ReportedEvent event) {
       lastIndex = event.index();
       if (isShown(event.text())) {
-        terminal.print("  " + TIME_FORMAT.format(Instant.ofEpochMilli(event.time())) + "  " + event.text());
+        terminal.print(
+            "  " + TIME_FORMAT.format(Instant.ofEpochMilli(event.time())) + "  " + event.text());
       }
     }
 

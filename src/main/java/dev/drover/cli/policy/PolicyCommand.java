@@ -54,10 +54,7 @@ public final class PolicyCommand extends CommandWithSubcommands {
       footer = {"  drover policy apply my-rules", "  drover policy apply --built-in"})
   int apply(
       @Mixin SiteOption site,
-      @Option(
-              names = "--built-in",
-              description = "Restore the built-in rules.")
-          boolean shipped,
+      @Option(names = "--built-in", description = "Restore the built-in rules.") boolean shipped,
       @Option(names = "--if-changed", description = "Do nothing if the cluster has these rules.")
           boolean skipsSame,
       @Mixin RulesDeployment deployment,

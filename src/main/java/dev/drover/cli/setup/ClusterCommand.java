@@ -93,7 +93,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
 
     @Option(
         // The Ansible role of release 0.7.0 uses the second name.
- names = {"--worker", "--agent"},
+        names = {"--worker", "--agent"},
         paramLabel = "NAME=HOST",
         description = "A worker node, which runs resources and has no vote.")
     private List<String> workers = List.of();
@@ -131,7 +131,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
 
     @Option(
         // The Ansible role of release 0.7.0 uses the second name.
- names = {"--output-dir", "--output"},
+        names = {"--output-dir", "--output"},
         paramLabel = "DIR",
         description =
             "The directory to create (default: the name of the cluster). It must not exist yet.")

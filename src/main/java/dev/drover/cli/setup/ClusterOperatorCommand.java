@@ -79,13 +79,14 @@ final class ClusterOperatorCommand extends CommandWithSubcommands {
     out.printf(
         "Next, copy this directory to a machine of `%s`. Select it with `--site %s/site.yaml`, or install it as /etc/drover.%n",
         name, folder.getFileName());
-    
+
     return ExitCode.OK.number();
   }
 
   @Command(
       name = "remove",
-      description = "Revoke all current certificates of an operator in the running cluster. Only a certificate that `operator add` creates later for the same name is accepted.",
+      description =
+          "Revoke all current certificates of an operator in the running cluster. Only a certificate that `operator add` creates later for the same name is accepted.",
       footer = "  drover cluster operator remove ann")
   int remove(
       @Mixin SiteOption site,

@@ -106,9 +106,7 @@ public final class TestCommand implements Callable<Integer> {
       description = "Like --coverage, and exit with 1 if a smaller share of your rules has fired.")
   private int minCoverage;
 
-  @Option(
-      names = "--steps",
-      description = "List the available Gherkin steps, and run nothing.")
+  @Option(names = "--steps", description = "List the available Gherkin steps, and run nothing.")
   private boolean listSentences;
 
   @Spec private CommandSpec spec;

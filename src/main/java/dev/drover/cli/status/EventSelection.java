@@ -1,18 +1,16 @@
 package dev.drover.cli.status;
 
-import dev.drover.protocol.TypedResults;
-import dev.drover.protocol.ReportedEvent;
-import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.cli.common.HistoryReport;
 import dev.drover.format.report.JsonObjectWriter;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ReportedEvent;
+import dev.drover.protocol.TypedResults;
 import dev.drover.recording.Recurrences;
 import dev.drover.state.EventRetention;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -69,7 +67,12 @@ public record EventSelection(Instant since, List<String> names, boolean onlyProb
     }
 
     private static ReceivedEvent of(ReportedEvent event) {
-      return new ReceivedEvent(event.index(), Instant.ofEpochMilli(event.time()), event.isProblem(), event.text(), event.author());
+      return new ReceivedEvent(
+          event.index(),
+          Instant.ofEpochMilli(event.time()),
+          event.isProblem(),
+          event.text(),
+          event.author());
     }
 
     private boolean names(String name) {

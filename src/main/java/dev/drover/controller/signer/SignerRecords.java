@@ -98,8 +98,8 @@ public final class SignerRecords {
   }
 
   /**
-   * Completes a record in data of release 0.6.0, which says nothing about reboots. Each node counts as
-   * rebooted, unless the signer runs there.
+   * Completes a record in data of release 0.6.0, which says nothing about reboots. Each node counts
+   * as rebooted, unless the signer runs there.
    */
   private static SignerRecord upgrade(
       SignerRecord before, SignerConfig signer, ClusterState state, Instant now) {

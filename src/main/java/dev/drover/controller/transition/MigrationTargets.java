@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The rules learn that only from the source's record of {@code migrate_to}, which is deleted
  * when the source is fenced, shut down, restarted or cleaned up. So the target's history has a mark
  * until an operation there has settled the matter. The rules see the mark, and probe both nodes if
- * the source's record goes first. Where they cannot, or a policy has disabled them, the
- * resource is recorded as started instead.
+ * the source's record goes first. Where they cannot, or a policy has disabled them, the resource is
+ * recorded as started instead.
  */
 public final class MigrationTargets {
   private static final Set<TaskName> SETTLING = Set.of(Task.START, Task.STOP, Task.MIGRATE_FROM);

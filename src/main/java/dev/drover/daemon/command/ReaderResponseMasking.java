@@ -1,8 +1,5 @@
 package dev.drover.daemon.command;
 
-import java.util.List;
-import dev.drover.protocol.ResponseData;
-import dev.drover.protocol.ReportedEvent;
 import dev.drover.format.report.JsonMasking;
 import dev.drover.format.report.MonitoringStatusXml;
 import dev.drover.model.config.Secrets;
@@ -13,9 +10,12 @@ import dev.drover.protocol.OperatorRequest.ShowAttributes;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
 import dev.drover.protocol.OperatorRequest.ShowReadiness;
 import dev.drover.protocol.OperatorRequest.ShowStatus;
+import dev.drover.protocol.ReportedEvent;
+import dev.drover.protocol.ResponseData;
 import dev.drover.recording.RecordingMask;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -60,13 +60,15 @@ public final class ReaderResponseMasking {
   }
 
   private static CommandResponse maskEvents(CommandResponse response, Secrets secrets) {
-    CommandResponse masked = CommandResponse.of(response.exitCode(), secrets.maskText(response.text()));
+    CommandResponse masked =
+        CommandResponse.of(response.exitCode(), secrets.maskText(response.text()));
     List<ReportedEvent> events = response.result().events();
     if (events == null) {
       return masked;
     }
     return masked.withData(
-        ResponseData.ofEvents(events.stream().map(event -> event.withText(secrets.maskText(event.text()))).toList()));
+        ResponseData.ofEvents(
+            events.stream().map(event -> event.withText(secrets.maskText(event.text()))).toList()));
   }
 
   private static String maskAttributes(String lines) {

@@ -5,7 +5,6 @@ import dev.drover.controller.dispatch.EventLine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.examination.NodeExaminations.Basis;
 import dev.drover.daemon.leader.ActiveLeader;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.FencingDeviceAccess;
 import dev.drover.model.plan.JudgedExaminations;
@@ -17,7 +16,6 @@ import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NameList;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
-import dev.drover.protocol.Capability;
 import dev.drover.scheduler.ExaminationPlanner;
 import dev.drover.scheduler.ExaminationPlanner.NodePlan;
 import java.util.ArrayList;
@@ -44,10 +42,7 @@ final class ExaminedNodes {
   private final Predicate<String> isReachable;
   private final Map<String, NodeExaminations> nodes = new TreeMap<>();
 
-  ExaminedNodes(
-      NodeContext context,
-      ActiveLeader leader,
-      Predicate<String> isReachable) {
+  ExaminedNodes(NodeContext context, ActiveLeader leader, Predicate<String> isReachable) {
     this.context = context;
     this.leader = leader;
     this.isReachable = isReachable;
@@ -88,7 +83,7 @@ final class ExaminedNodes {
   }
 
   private NodePlan plan(ExaminationPlanner planner, NodeState node, List<String> onlineNodes) {
-    
+
     FencingDeviceAccess access =
         leader
             .clusterController()

@@ -1,7 +1,5 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.model.status.Autostarts;
-import dev.drover.protocol.TypedResults;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
@@ -13,6 +11,7 @@ import dev.drover.executor.SecretFiles;
 import dev.drover.executor.StartGuards;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.model.AgentId;
+import dev.drover.model.status.Autostarts;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
@@ -34,6 +33,7 @@ import dev.drover.protocol.MemberRequest.ReadMetadata;
 import dev.drover.protocol.MemberRequest.ShowUptime;
 import dev.drover.protocol.MemberRequest.TryCheck;
 import dev.drover.protocol.ResponseData;
+import dev.drover.protocol.TypedResults;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -140,19 +140,18 @@ public final class AgentQuestionHandler {
       return;
     }
     autostartFinder.queryUnits(
-        new HashSet<>(names), units -> respondWith(units.map(CommandResponse::ok),  "systemd", respond));
+        new HashSet<>(names),
+        units -> respondWith(units.map(CommandResponse::ok), "systemd", respond));
   }
 
   private void findAutostarted(List<String> services, Consumer<CommandResponse> respond) {
     if (autostartFinder == null) {
       respond.accept(TypedResults.toResponse(Autostarts.NONE));
- return;
- }
- autostartFinder.find(
+      return;
+    }
+    autostartFinder.find(
         new HashSet<>(services),
-        found ->
-            respondWith(
-                found.map(TypedResults::toResponse), "systemd or docker", respond));
+        found -> respondWith(found.map(TypedResults::toResponse), "systemd or docker", respond));
   }
 
   private void guardUnits(GuardUnits units, Consumer<CommandResponse> respond) {

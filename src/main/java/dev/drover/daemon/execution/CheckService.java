@@ -29,9 +29,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Adds health checks and role commands to the agents of this node. Checks set attributes by the
@@ -157,7 +154,10 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
   }
 
   private List<String> otherValues(AgentToolResponse response) {
-    return response.valuesByNode().entrySet().stream().filter(entry -> !entry.getKey().equals(context.node())).map(Map.Entry::getValue).toList();
+    return response.valuesByNode().entrySet().stream()
+        .filter(entry -> !entry.getKey().equals(context.node()))
+        .map(Map.Entry::getValue)
+        .toList();
   }
 
   /** Without an answer, the attribute counts as shared. */

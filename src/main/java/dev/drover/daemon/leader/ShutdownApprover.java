@@ -59,7 +59,6 @@ final class ShutdownApprover {
     isLeaderShuttingDown = true;
   }
 
-
   /** Notes that the present daemon of a node may shut down, which is not committed yet. */
   void approve(String node) {
     approvedDaemons.put(node, presentDaemon(node).orElse(""));

@@ -449,7 +449,10 @@ public final class StartupLogSelection implements OpenLog {
     }
   }
 
-  /** Is missing in data of release 0.3.0 or earlier, in which a member deleted its log at a shutdown. */
+  /**
+   * Is missing in data of release 0.3.0 or earlier, in which a member deleted its log at a
+   * shutdown.
+   */
   private Path openedMarker() {
     return site.get().dataFolder().resolve("log-opened");
   }

@@ -1,8 +1,8 @@
 package dev.drover.daemon.messaging;
 
-import dev.drover.model.problem.RemedyKind;
-import dev.drover.model.problem.ProblemId;
 import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.MessageCodec;
@@ -102,13 +102,19 @@ public final class NodeProtocolVersions {
   public List<ClusterProblem> findUnsupported(List<String> nodes) {
     return nodes.stream()
         .filter(this::isUnsupported)
-        .map(node -> ClusterProblem.error(ProblemId.NODE_UNSUPPORTED, node,
-            describeUnsupported(node) + ". It can run a service twice, and changes are refused",
-            RemedyKind.UPGRADE_NODE.of(node)))
+        .map(
+            node ->
+                ClusterProblem.error(
+                    ProblemId.NODE_UNSUPPORTED,
+                    node,
+                    describeUnsupported(node)
+                        + ". It can run a service twice, and changes are refused",
+                    RemedyKind.UPGRADE_NODE.of(node)))
         .toList();
   }
 
   private static String describeUnsupported(String nodes) {
-    return "%s runs a release before %s, which is no longer supported".formatted(nodes, Capability.OLDEST_RELEASE);
+    return "%s runs a release before %s, which is no longer supported"
+        .formatted(nodes, Capability.OLDEST_RELEASE);
   }
 }

@@ -4,7 +4,6 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.membership.HealthExchange;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.messaging.Messaging;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.MemberRequest.ShowFollowedLeader;
 import dev.drover.raft.replica.RaftReplica;

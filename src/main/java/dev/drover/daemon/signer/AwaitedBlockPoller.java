@@ -5,7 +5,6 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.model.signer.HandoverWait;
 import dev.drover.model.signer.SignerConfig;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.MemberRequest;
 import java.time.Duration;
 
@@ -46,7 +45,6 @@ public final class AwaitedBlockPoller {
       }
     }
   }
-
 
   private void send(String node, MemberRequest request) {
     dependencies

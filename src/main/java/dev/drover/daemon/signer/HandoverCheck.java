@@ -1,9 +1,7 @@
 package dev.drover.daemon.signer;
 
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.signer.SignerConfig;
-import dev.drover.protocol.Capability;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,11 +15,9 @@ public final class HandoverCheck {
    * @param next the configuration after the change, with all overrides
    * @return the reason for a rejection, with a hint; empty if there is none
    */
-  public static Optional<String> findProblem(
-      Configuration next,
-      Configuration present) {
+  public static Optional<String> findProblem(Configuration next, Configuration present) {
     List<SignerConfig> known = SignerConfig.in(present);
-    
+
     return SignerConfig.in(next).stream()
         .filter(signer -> !known.contains(signer))
         .filter(signer -> signer.marginMs() == 0)

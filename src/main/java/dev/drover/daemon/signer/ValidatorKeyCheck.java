@@ -1,16 +1,10 @@
 package dev.drover.daemon.signer;
 
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.config.NodeConfig;
 import dev.drover.model.signer.KeyMistake;
 import dev.drover.model.signer.SignerConfig;
-import dev.drover.model.signer.ValidatorKey;
-import dev.drover.protocol.Capability;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** Rejects options about a validator's key that are invalid. */
 public final class ValidatorKeyCheck {
@@ -22,9 +16,7 @@ public final class ValidatorKeyCheck {
    * @param next the configuration after the change, with all overrides
    * @return the reason for a rejection; empty if there is none
    */
-  public static Optional<String> findProblem(
-      Configuration next,
-      Configuration present) {
+  public static Optional<String> findProblem(Configuration next, Configuration present) {
     List<String> knownMistakes = describeMistakes(present);
     return describeMistakes(next).stream()
         .filter(mistake -> !knownMistakes.contains(mistake))
@@ -46,6 +38,4 @@ public final class ValidatorKeyCheck {
     return "found `%s` in `%s`, expected %s"
         .formatted(mistake.option(), signer.resource(), mistake.expected());
   }
-
-
 }

@@ -1,16 +1,15 @@
 package dev.drover.executor.local;
 
-import dev.drover.model.status.Autostarts;
 import dev.drover.executor.UnitName;
 import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.compose.RestartedProjectFinder;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.systemd.EnabledUnitFinder;
 import dev.drover.executor.systemd.UnitDefinitions;
-import dev.drover.model.status.UnitStarter;
 import dev.drover.executor.systemd.UnitStarterFinder;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.AgentId;
+import dev.drover.model.status.Autostarts;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /** Finds the units and Compose projects that this machine starts by itself. */
 public final class AutostartFinder {
@@ -104,10 +102,11 @@ public final class AutostartFinder {
                     starters.find(
                         names,
                         enabled,
-                        found -> whenFound.accept(found.map(all -> new Autostarts(List.copyOf(enabled), all)))),
+                        found ->
+                            whenFound.accept(
+                                found.map(all -> new Autostarts(List.copyOf(enabled), all)))),
                 () -> whenFound.accept(Optional.empty())));
   }
-
 
   /** Asks how units are defined: see {@link UnitDefinitions#query}. */
   public void queryUnits(Collection<String> names, Consumer<Optional<String>> whenAnswered) {

@@ -117,7 +117,6 @@ public final class UnitDefinitions {
                     commands(values, "ExecStart")));
   }
 
-
   /** Returns the lines of each property of one unit. */
   static Map<String, List<String>> readProperties(String block) {
     Map<String, List<String>> values = new HashMap<>();

@@ -24,7 +24,9 @@ final class UnitDropIns {
 
   private static final String FILE_NAME = "50-drover-order.conf";
 
-  /** The file of release 0.4.0. It counts as a permit for a guard that release 0.7.0 has written. */
+  /**
+   * The file of release 0.4.0. It counts as a permit for a guard that release 0.7.0 has written.
+   */
   static final String FORMER_FILE_NAME = "50-drover.conf";
 
   /** Drop-ins apply in the order of their names, and a tilde follows all letters and digits. */

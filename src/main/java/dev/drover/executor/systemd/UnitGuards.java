@@ -36,7 +36,6 @@ public final class UnitGuards {
    */
   public static final String FILE_NAME = "zz-drover-guard.conf";
 
-
   private static final String TEXT =
       """
       # Made by Drover, because the resource %s has the option `x-drover-refuse-foreign-starts`.

@@ -1,7 +1,7 @@
 package dev.drover.executor.systemd;
 
-import dev.drover.model.status.UnitStarter;
 import dev.drover.executor.process.ProgramRunner;
+import dev.drover.model.status.UnitStarter;
 import dev.drover.model.status.UnitStarter.Relation;
 import java.util.ArrayList;
 import java.util.Collection;

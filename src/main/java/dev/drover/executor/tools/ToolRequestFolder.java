@@ -44,7 +44,6 @@ public final class ToolRequestFolder implements AutoCloseable {
     /** The request succeeded. */
     public static final int OK = 0;
 
-
     /** The request is invalid; {@code EX_DATAERR} in {@code sysexits.h}. */
     public static final int INVALID = 65;
 
@@ -54,9 +53,9 @@ public final class ToolRequestFolder implements AutoCloseable {
     /** The attribute or node does not exist; Pacemaker's {@code CRM_EX_NOSUCH}. */
     public static final int NO_SUCH = 105;
 
- public AgentToolResponse(int exitCode, String text) {
- this(exitCode, text, Map.of());
- }
+    public AgentToolResponse(int exitCode, String text) {
+      this(exitCode, text, Map.of());
+    }
   }
 
   /** Port: handles the requests of agents' tools. */

@@ -103,8 +103,7 @@ final class ClauseWording {
           Comparator.comparing(
               names -> Wording.isPlain(Objects.requireNonNull(byName.get(names.get(0))))));
     }
-    if (wording.length().maxClauses > 1
-        && shown.size() > wording.length().maxClauses) {
+    if (wording.length().maxClauses > 1 && shown.size() > wording.length().maxClauses) {
       // What made the resource leave its node is the trigger, even if it is a plain state.
       shown.sort(Comparator.comparing(names -> !names.contains(left)));
     }

@@ -175,7 +175,7 @@ final class ObstacleWording {
       return wording.clauses().via(further, colocated.node());
     }
     String clause = colocation(colocated);
-    if (colocated.rule() != null ) {
+    if (colocated.rule() != null) {
       return Wording.note(clause, wording.of(Topic.RULE.of(colocated.rule())));
     }
     return namesId

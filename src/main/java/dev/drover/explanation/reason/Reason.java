@@ -59,7 +59,6 @@ public sealed interface Reason {
     return this instanceof Cited cited ? cited.reason.bare() : this;
   }
 
-
   /** Adds the conclusions of rules that this reason is based on. */
   default Reason citing(Collection<?> facts) {
     return new Cited(this, List.copyOf(facts), List.of(), List.of());
@@ -913,7 +912,6 @@ public sealed interface Reason {
       return wording.events().of(this);
     }
   }
-
 
   /** Why a node has to be fenced, in the words of the rule that has concluded it. */
   record Reported(String node, String text) implements Reason {

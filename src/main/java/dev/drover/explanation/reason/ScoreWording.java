@@ -136,9 +136,7 @@ final class ScoreWording {
     List<Factor> against =
         Stream.ofNullable(scores.against())
             .flatMap(factor -> withSeparation(factor, scores))
-            .filter(
-                factor ->
-                    decisive.stream().noneMatch(factor::hasSameSource))
+            .filter(factor -> decisive.stream().noneMatch(factor::hasSameSource))
             .toList();
     return ", because of "
         + list(decisive, unit)
@@ -171,7 +169,6 @@ final class ScoreWording {
         ? Stream.of(factor, separation)
         : Stream.of(separation);
   }
-
 
   /** Lists factors. The members of a group count as one, and so does the stickiness of all. */
   private String list(List<Factor> factors, String unit) {

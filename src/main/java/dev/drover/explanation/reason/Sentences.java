@@ -46,7 +46,8 @@ public final class Sentences {
 
   /** Returns the first sentence in both styles, and without a limit. */
   public static Stream<String> inAllForms(Answer answer) {
-    return Stream.of(first(answer), first(answer, Style.PLAIN), Wording.FULL.sentence(answer) + ".").distinct();
+    return Stream.of(first(answer), first(answer, Style.PLAIN), Wording.FULL.sentence(answer) + ".")
+        .distinct();
   }
 
   /** Returns the same sentence without a limit; empty if the first sentence lacks nothing. */

@@ -61,7 +61,7 @@ final class SummaryWording {
   }
 
   Optional<String> decider(Noted noted) {
-    if (noted.reason() == Condition.STOP_REQUIRED ) {
+    if (noted.reason() == Condition.STOP_REQUIRED) {
       // Rules give a noun phrase, other words, or none.
       return Optional.of(wording.notes(noted.notes()))
           .filter(words -> words.matches("(the|an?) .+"));

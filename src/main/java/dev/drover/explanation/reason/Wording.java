@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Puts reasons into words, as clauses about a resource that is "it".
@@ -45,24 +44,18 @@ public final class Wording {
   private final Length length;
   private final Style style;
 
-
   /** A name that stands for several, which have the same reason. */
   private final String representative;
 
   /** The names that the representative stands for. */
   private final List<String> represented;
 
-  private Wording(
-      Length length,
-      Style style,
-      String representative,
-      List<String> represented) {
+  private Wording(Length length, Style style, String representative, List<String> represented) {
     this.length = length;
     this.style = style;
     this.representative = representative;
     this.represented = represented;
   }
-
 
   static Wording inStyle(Length length, Style style) {
     return new Wording(length, style, "", List.of());
@@ -83,7 +76,6 @@ public final class Wording {
   Length length() {
     return length;
   }
-
 
   String representative() {
     return representative;
@@ -117,8 +109,6 @@ public final class Wording {
   boolean is(Length limit) {
     return length.compareTo(limit) >= 0;
   }
-
-
 
   String opening(Answer answer) {
     Object[] names = answer.names().stream().map(this::list).toArray();

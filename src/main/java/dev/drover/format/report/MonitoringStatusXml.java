@@ -75,7 +75,7 @@ public final class MonitoringStatusXml {
     return PacemakerStatusXml.writeError(REQUEST, NOT_CONNECTED, "Not connected", cause);
   }
 
-  /** Returns whether a status has this format.  */
+  /** Returns whether a status has this format. */
   public static boolean isFormatOf(String status) {
     return status.startsWith("<" + PacemakerStatusXml.ROOT + " ");
   }

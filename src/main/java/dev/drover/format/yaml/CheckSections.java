@@ -80,8 +80,6 @@ public final class CheckSections {
     return Optional.ofNullable(check.text(key));
   }
 
-
-
   private static YamlNode writeCheck(CheckConfig check) {
     Map<String, String> settings = new LinkedHashMap<>(check.settings());
     settings.keySet().removeIf(key -> key.startsWith(CheckConfig.HEADER_PREFIX));

@@ -1,6 +1,5 @@
 package dev.drover.format.yaml;
 
-import dev.drover.format.InputException;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
@@ -8,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Handles the former names of cluster options in a cluster file, such as {@code stonith-enabled}.
@@ -22,7 +20,6 @@ public final class FormerOptionNames {
         ? OptionCatalogue.load().findByFormerName(name, OptionScope.CLUSTER)
         : Optional.empty();
   }
-
 
   /** Returns changes of cluster options that also remove these options under their former names. */
   public static Map<String, String> withRemovals(Map<String, String> changes) {

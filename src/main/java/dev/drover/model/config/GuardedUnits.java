@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /** Finds the units that only Drover may start. */
 public final class GuardedUnits {
-  /** The resource option that asks for this.  */
+  /** The resource option that asks for this. */
   public static final String OPTION = "x-drover-refuse-foreign-starts";
 
   private GuardedUnits() {}

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * service has it, one member of a pair takes over from the other without fencing.
  */
 public final class SafeToRunTwice {
-  /** The resource option.  */
+  /** The resource option. */
   public static final String OPTION = "x-drover-safe-to-run-twice";
 
   /** The agents that mount, activate or replicate storage. */

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A resource option with which an operator waives a part of the evidence that a unit has stopped.
- 
  */
 public enum StopWaiver {
   /** Processes that {@code KillMode} lets survive are not the service. */

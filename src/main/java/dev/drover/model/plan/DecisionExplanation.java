@@ -34,7 +34,7 @@ public interface DecisionExplanation {
 
   /**
    * Returns the sentences in which expectations look for a reason: the first one about a resource
-   * or node, and those for each of its primitives that does not run. 
+   * or node, and those for each of its primitives that does not run.
    */
   default Stream<String> sentencesAbout(String name) {
     return Stream.empty();

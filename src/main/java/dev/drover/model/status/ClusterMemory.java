@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * @param clockLag converts the times to the present clock
  * @param conditions the conditions that rules have concluded; null if there are none
  * @param destinations where the running transition starts and promotes primitives, by {@link
- *     Destination#key}; null if nowhere.  Data of release 0.4.0 and earlier lacks them.
+ *     Destination#key}; null if nowhere. Data of release 0.4.0 and earlier lacks them.
  * @param starts the last start of each primitive on each node, by {@link RememberedStart#key}; null
- *     if there is none.  Data of release 0.4.0 and earlier lacks them.
+ *     if there is none. Data of release 0.4.0 and earlier lacks them.
  * @param guarded what may not start, in a decision in place of a failed policy; never replicated
  * @param signers the state of each handover, by the name of its primitive; null if there is none.
  *     The {@link #clockLag} does not apply to it, because its times are compared with those of
@@ -179,7 +179,7 @@ public record ClusterMemory(
    * A start or promotion on another node than before, or a restart.
    *
    * @param reason what decided if the cause is placement, such as {@code because of the rule "…"};
-   *     null if that is not known.  Data of release 0.3.0 and earlier lacks it.
+   *     null if that is not known. Data of release 0.3.0 and earlier lacks it.
    */
   public record Move(
       long time, String source, String target, MoveCause cause, @Nullable String reason) {

@@ -199,7 +199,8 @@ public record NodeState(
 
   /** Returns whether the node left the cluster while services kept running. */
   public boolean hasLeftWithRunningResources() {
-    // The flag alone is not enough: data of an older release still has it after the node has returned, or was lost later.
+    // The flag alone is not enough: data of an older release still has it after the node has
+    // returned, or was lost later.
     return has(NodeFlag.LEFT_RUNNING)
         && wentOffline()
         && ReportedMembership.OFFLINE.membershipStatus.equals(membershipStatus)

@@ -1,8 +1,6 @@
 package dev.drover.model.status;
 
-/**
- * Lists what an examination can report without failing. 
- */
+/** Lists what an examination can report without failing. */
 public enum NoticeKind {
   /** The instance that serves runs, but does not serve now. */
   OUTAGE("drover-outage:"),

@@ -1,8 +1,5 @@
 package dev.drover.model.status;
 
-import java.util.Optional;
-import java.util.stream.Stream;
-
 /**
  * States that systemd may start a unit because of another one.
  *
@@ -32,14 +29,12 @@ public record UnitStarter(String unit, Relation relation, String starter) {
 
     /** Returns the property of the started unit that lists the others. */
     public String property() {
- return property;
- }
+      return property;
+    }
   }
 
   /** Returns the other unit with its setting, such as {@code exporter.service (Wants=)}. */
   public String describeStarter() {
     return "%s (%s)".formatted(starter, relation.label);
   }
-
-
 }

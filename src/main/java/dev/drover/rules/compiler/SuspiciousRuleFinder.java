@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,8 +53,7 @@ public final class SuspiciousRuleFinder {
     rules.forEach(rule -> problems.addAll(SwappedArgumentCheck.check(rule)));
     rules.forEach(rule -> problems.addAll(DurationAsTimeCheck.check(rule)));
     Set<String> builtInNames =
-        shippedRules.stream().map(RuleOutline::name)
-            .collect(Collectors.toSet());
+        shippedRules.stream().map(RuleOutline::name).collect(Collectors.toSet());
     problems.addAll(CompetingRulesCheck.check(rules, builtInNames));
     List<RuleOutline> own =
         rules.stream().filter(rule -> !builtInNames.contains(rule.name())).toList();

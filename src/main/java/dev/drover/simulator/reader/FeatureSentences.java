@@ -137,7 +137,6 @@ public final class FeatureSentences {
     return Objects.requireNonNull(YamlNodes.getText(entry, key));
   }
 
-
   /** Returns the steps in the order in which they are tried. */
   public List<Sentence> all() {
     return sentences;

@@ -97,7 +97,6 @@ final class ScenarioEventReader {
           "remove-constraint",
           "remove-resource");
 
-
   /** How long a machine is away when it reboots, after the cluster has reacted to its loss. */
   private static final Duration BOOT_TIME = Duration.ofMinutes(1);
 

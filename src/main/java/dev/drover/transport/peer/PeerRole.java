@@ -13,9 +13,7 @@ public enum PeerRole {
   WITNESS("witness"),
   /** Is a person or a program that may send every command. */
   OPERATOR("operator"),
-  /**
-   * Is an operator who may change nothing but where services run. 
-   */
+  /** Is an operator who may change nothing but where services run. */
   LIMITED_OPERATOR("operate"),
   /** Is an operator who may change nothing. */
   READER("read");

@@ -1,8 +1,5 @@
 package dev.drover.analysis.diagnosis;
 
-import dev.drover.model.status.UnitStarter.Relation;
-import dev.drover.model.status.UnitStarter;
-import dev.drover.model.status.Autostarts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,8 +22,11 @@ import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.AgentId;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.status.Autostarts;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.UnitStarter;
+import dev.drover.model.status.UnitStarter.Relation;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.protocol.LeaderToken;
@@ -594,9 +594,18 @@ class ClusterProblemFinderTest {
         """);
     autostartedServices.put(
         "a",
-        new Autostarts(List.of(), List.of(new UnitStarter("validator.service", Relation.REQUIRES, "proxy.service"), new UnitStarter("validator.service", Relation.WANTS, "relay.service"), new UnitStarter("docker.service", Relation.TRIGGERS, "docker.socket"))));
+        new Autostarts(
+            List.of(),
+            List.of(
+                new UnitStarter("validator.service", Relation.REQUIRES, "proxy.service"),
+                new UnitStarter("validator.service", Relation.WANTS, "relay.service"),
+                new UnitStarter("docker.service", Relation.TRIGGERS, "docker.socket"))));
     assertProblems();
-    autostartedServices.put("b", new Autostarts(List.of(), List.of(new UnitStarter("validator.service", Relation.WANTS, "exporter.service"))));
+    autostartedServices.put(
+        "b",
+        new Autostarts(
+            List.of(),
+            List.of(new UnitStarter("validator.service", Relation.WANTS, "exporter.service"))));
     assertProblems(
         "WARNING Peer: exporter.service (Wants=) can start Peer on b, even while it runs on another node. $ drover resource meta Peer x-drover-refuse-foreign-starts=true");
   }
@@ -624,10 +633,12 @@ class ClusterProblemFinderTest {
             parameters: {pcmk_host_list: "a,b"}
         """);
     autostartedServices.put("a", new Autostarts(List.of("chrony.service"), List.of()));
-    autostartedServices.put("b", new Autostarts(List.of("chrony.service", "validator.service"), List.of()));
+    autostartedServices.put(
+        "b", new Autostarts(List.of("chrony.service", "validator.service"), List.of()));
     assertProblems(
         "ERROR b: b starts Peer at boot, even while it runs on another node. $ ssh b systemctl disable validator");
-    autostartedServices.put("a", new Autostarts(List.of("haproxy.service", "removed.service"), List.of()));
+    autostartedServices.put(
+        "a", new Autostarts(List.of("haproxy.service", "removed.service"), List.of()));
     autostartedServices.put("b", new Autostarts(List.of("signer.service", "shop"), List.of()));
     assertProblems(
         "ERROR a: a starts proxy at boot, even while it runs on another node. $ ssh a systemctl disable haproxy",

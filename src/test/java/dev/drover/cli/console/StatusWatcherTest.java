@@ -1,15 +1,15 @@
 package dev.drover.cli.console;
 
-import java.util.List;
-import dev.drover.protocol.ResponseData;
-import dev.drover.protocol.ReportedEvent;
-import dev.drover.protocol.ClusterMessage.CommandResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
+import dev.drover.protocol.ReportedEvent;
+import dev.drover.protocol.ResponseData;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
@@ -24,8 +24,11 @@ class StatusWatcherTest implements StatusWatcher.Cluster {
   @Override
   public CommandResponse send(OperatorRequest request, Duration timeout) throws TimeoutException {
     if (request instanceof ShowEvents events) {
-      var event = new ReportedEvent(lastEvent, now.toEpochMilli(), false, "web on n1: stop requested", "");
-      return CommandResponse.ok("").withData(ResponseData.ofEvents(events.afterIndex() < lastEvent ? List.of(event) : List.of()));
+      var event =
+          new ReportedEvent(lastEvent, now.toEpochMilli(), false, "web on n1: stop requested", "");
+      return CommandResponse.ok("")
+          .withData(
+              ResponseData.ofEvents(events.afterIndex() < lastEvent ? List.of(event) : List.of()));
     }
     if (statusTime.compareTo(timeout) > 0) {
       now = now.plus(timeout);

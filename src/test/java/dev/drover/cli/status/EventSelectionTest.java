@@ -25,10 +25,7 @@ class EventSelectionTest {
   private static List<Long> select(String since, boolean onlyProblems, String... names) {
     EventSelection selection =
         new EventSelection(Instant.parse(since), List.of(names), onlyProblems);
-    return RECEIVED.stream()
-        .filter(selection::includes)
-        .map(ReceivedEvent::index)
-        .toList();
+    return RECEIVED.stream().filter(selection::includes).map(ReceivedEvent::index).toList();
   }
 
   private static List<Long> select(String... names) {
@@ -46,9 +43,7 @@ class EventSelectionTest {
 
   @Test
   void selectsProblems() {
-    assertEquals(
-        List.of(2L, 4L),
-        select("2026-01-01T00:00:00Z", true));
+    assertEquals(List.of(2L, 4L), select("2026-01-01T00:00:00Z", true));
   }
 
   @Test

@@ -8,7 +8,6 @@ import dev.drover.format.InputException;
 import dev.drover.format.cib.CibReader;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
-import dev.drover.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.state.ClusterStateMachine;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;

@@ -1,16 +1,16 @@
 package dev.drover.daemon.command;
 
-import java.util.List;
-import dev.drover.protocol.ResponseData;
-import dev.drover.protocol.ReportedEvent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ReportedEvent;
+import dev.drover.protocol.ResponseData;
 import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReaderResponseMaskingTest {
@@ -20,7 +20,11 @@ class ReaderResponseMaskingTest {
 
   private static CommandResponse mask(OperatorRole role, String command, CommandResponse response) {
     PeerIdentity sender = new PeerIdentity("ring", role.certificateRole(), "ann");
-    return ReaderResponseMasking.mask(sender, command, response, new ClusterState(Configuration.EMPTY, ClusterStateSnapshot.empty().status()));
+    return ReaderResponseMasking.mask(
+        sender,
+        command,
+        response,
+        new ClusterState(Configuration.EMPTY, ClusterStateSnapshot.empty().status()));
   }
 
   @Test
@@ -48,7 +52,8 @@ class ReaderResponseMaskingTest {
   @Test
   void readersSeeNoSecretsInTheDataOfEvents() {
     var event = new ReportedEvent(7, 0, false, "attribute `api_token` of a is `geheim`", "");
-    CommandResponse response = CommandResponse.ok("").withData(ResponseData.ofEvents(List.of(event)));
+    CommandResponse response =
+        CommandResponse.ok("").withData(ResponseData.ofEvents(List.of(event)));
 
     assertEquals(
         List.of(event.withText("attribute `api_token` of a is `***`")),

@@ -1,11 +1,11 @@
 package dev.drover.executor.systemd;
 
-import dev.drover.model.status.UnitStarter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
+import dev.drover.model.status.UnitStarter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +38,7 @@ class UnitStarterFinderTest {
     CompletableFuture<Optional<List<UnitStarter>>> found = new CompletableFuture<>();
     new UnitStarterFinder(systemctl)
         .find(List.of("peer.service"), Set.of(enabled), found::complete);
-    return found.join().orElseThrow().stream()
-        .map(UnitStarter::describeStarter)
-        .toList();
+    return found.join().orElseThrow().stream().map(UnitStarter::describeStarter).toList();
   }
 
   @ParameterizedTest

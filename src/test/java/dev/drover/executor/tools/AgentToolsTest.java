@@ -128,7 +128,6 @@ class AgentToolsTest {
         toolRunner.requests().stream().map(AgentToolsTest::describeRequest).toList());
   }
 
-
   private static String describeRequest(Map<String, String> request) {
     return String.join(
         " ",
@@ -295,7 +294,7 @@ class AgentToolsTest {
   }
 
   @Test
- void reportsMissingResponseAndDeletesRequest() throws Exception {
+  void reportsMissingResponseAndDeletesRequest() throws Exception {
     toolRunner.stopResponding();
     Map<String, String> variables = Map.of("DROVER_TOOL_TIMEOUT", "1");
     AgentToolRunner.ToolExit toolExit = toolRunner.run(variables, "crm_attribute", "-n", "x", "-G");

@@ -208,7 +208,6 @@ class RetiredRulesTest {
     assertThat(names(policyThatDisables(RETIRED).extend(recorded, problem -> {}))).isEmpty();
   }
 
-
   private static Policy policyThatDisables(String rule) {
     return StoredRules.ofFiles(Map.of("policy.yaml", "disable: [\"" + rule + "\"]"))
         .policy()

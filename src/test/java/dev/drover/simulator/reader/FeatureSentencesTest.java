@@ -13,7 +13,6 @@ import dev.drover.simulator.reader.FeatureSentences.SentenceKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,11 +28,11 @@ class FeatureSentencesTest {
     return SENTENCES.translate(text, TextPosition.START, attachedText, problems).isPresent();
   }
 
-
   /** Users' feature files contain these steps. */
   @Test
   void everyStepOfTheLastReleaseIsKnown() throws IOException {
-    List<String> steps = Files.readAllLines(Path.of("src/test/resources/formats/documented-steps.txt"));
+    List<String> steps =
+        Files.readAllLines(Path.of("src/test/resources/formats/documented-steps.txt"));
     assertEquals(List.of(), steps.stream().filter(step -> !SENTENCES.isKnown(step)).toList());
   }
 

@@ -1,8 +1,5 @@
 package dev.drover.daemon.command.agents;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import dev.drover.protocol.ResponseData;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.command.TransientAttributeUpdates;
@@ -33,11 +30,14 @@ import dev.drover.model.status.NodeState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.SetAttribute;
+import dev.drover.protocol.ResponseData;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -129,15 +129,16 @@ public final class AgentAttributeHandler {
   void listValues(ListAttributeValues command, AgentQuery request) {
     String name = command.name();
     StringJoiner joiner = new StringJoiner("\n");
- Map<String, String> values = new LinkedHashMap<>();
- for (NodeState node : request.state().status().nodes()) {
- String value = request.latestValues().apply(node.name()).get(name);
+    Map<String, String> values = new LinkedHashMap<>();
+    for (NodeState node : request.state().status().nodes()) {
+      String value = request.latestValues().apply(node.name()).get(name);
       if (value != null) {
         joiner.add("name=\"%s\" host=\"%s\" value=\"%s\"".formatted(name, node.name(), value));
- values.put(node.name(), value);
+        values.put(node.name(), value);
       }
     }
-    request.respond(values.isEmpty()
+    request.respond(
+        values.isEmpty()
             ? CommandResponse.of(
                 AgentToolResponse.NO_SUCH, "`" + name + "` has no value on any node")
             : CommandResponse.ok(joiner.toString()).withData(ResponseData.ofValuesByNode(values)));

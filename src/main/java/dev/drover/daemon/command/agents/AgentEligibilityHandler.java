@@ -7,11 +7,8 @@ import dev.drover.daemon.command.agents.AgentToolRequests.WriteEligibility;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.leader.EligibilityKeeper;
-import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.problem.ProblemText;
 import dev.drover.model.status.IneligibilityAttribute;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.NameCheck;
 import dev.drover.state.ConfigurationOverride;
@@ -63,7 +60,10 @@ public final class AgentEligibilityHandler {
 
     EligibilityRecord record = EligibilityRecord.of(stored.snapshot().overrides(), primitive);
     Optional<CommandResponse> answer =
-        stored.versions().findRefusal(context.site().memberNames()).map(CommandResponse::rejected)
+        stored
+            .versions()
+            .findRefusal(context.site().memberNames())
+            .map(CommandResponse::rejected)
             .or(() -> findPendingChange(primitive))
             .or(() -> findWrongRole(primitive, request))
             .or(() -> compareVersions(command, record));
@@ -92,9 +92,6 @@ public final class AgentEligibilityHandler {
           request.respond(response.succeeded() ? CommandResponse.ok(output) : response);
         });
   }
-
-
-
 
   /**
    * Lets the sender repeat a write until the outcome of an earlier one is known. So the log rarely

@@ -1,6 +1,5 @@
 package dev.drover.daemon.command.agents;
 
-import dev.drover.protocol.TypedResults;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.DaemonStatistics;
 import dev.drover.daemon.core.NodeContext;
@@ -9,6 +8,7 @@ import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.CommandArguments;
+import dev.drover.protocol.TypedResults;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -225,7 +225,7 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
     private void responseReceived(CommandResponse response) {
       boolean isFromLeader = response.exitCode() != CommandResponse.UNAVAILABLE;
       recordResponse(isFromLeader);
-      
+
       if (isFromLeader) {
         if (isDeferred && response.exitCode() != AgentToolResponse.OK) {
           daemonLogger.warn(
@@ -263,7 +263,8 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
     }
 
     private void finish(CommandResponse response) {
-      boolean hasValues = response.succeeded() && AgentToolRequests.LIST_VALUES.equals(arguments.get("do"));
+      boolean hasValues =
+          response.succeeded() && AgentToolRequests.LIST_VALUES.equals(arguments.get("do"));
       Map<String, String> values = hasValues ? TypedResults.valuesByNodeIn(response) : Map.of();
       finish(new AgentToolResponse(response.exitCode(), response.text(), values));
     }

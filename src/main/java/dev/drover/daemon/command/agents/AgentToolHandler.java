@@ -71,7 +71,8 @@ public final class AgentToolHandler {
         AgentToolRequests.DELETE_ELIGIBILITY, WriteEligibility::readDelete, eligibility::write);
     registerQuery(AgentToolRequests.READ_ELIGIBILITY, ReadEligibility::read, eligibility::read);
     registerQuery("get", ReadAttribute::read, attributes::read);
-    registerQuery(AgentToolRequests.LIST_VALUES, bound(ListAttributeValues.class), attributes::listValues);
+    registerQuery(
+        AgentToolRequests.LIST_VALUES, bound(ListAttributeValues.class), attributes::listValues);
     registerQuery("is-shared", bound(IsAttributeShared.class), attributes::showWhetherShared);
     registerQuery("get-former", bound(ListFormerValues.class), attributes::listFormerValues);
     registerQuery("get-meta", bound(ReadMetaOption.class), attributes::readMetaOption);

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AgentToolRequests {
   static final String LIST_VALUES = "get-all";
+
   /** The requests that change something, and so may only concern a worker node's own things. */
   private static final Set<String> CHANGES = Set.of("set", "delete", "ban");
 

@@ -51,7 +51,6 @@ import java.util.stream.Collectors;
 public final class ConfigurationCommandHandler {
   private static final String HEADING = "Overrides set by commands:";
 
-
   private final NodeContext context;
   private final StoredConfiguration stored;
   private final ClusterFileCheck fileCheck;
@@ -184,16 +183,8 @@ public final class ConfigurationCommandHandler {
     Optional<String> problem =
         SafeToRunTwiceCheck.findProblem(next, request.state())
             .or(() -> RenamedPrimaryCheck.findProblem(next, request.state().configuration()))
-            .or(
-                () ->
-                    HandoverCheck.findProblem(
-                        next,
-                        request.state().configuration()))
-            .or(
-                () ->
-                    ValidatorKeyCheck.findProblem(
-                        next,
-                        request.state().configuration()));
+            .or(() -> HandoverCheck.findProblem(next, request.state().configuration()))
+            .or(() -> ValidatorKeyCheck.findProblem(next, request.state().configuration()));
     if (problem.isPresent()) {
       throw new IllegalArgumentException(problem.get());
     }
@@ -221,8 +212,7 @@ public final class ConfigurationCommandHandler {
       NewSettingsCheck.check(file.name(), configuration, present.state().configuration());
     }
     checkLevels(file, configuration);
-    fileCheck.checkAddedOptions(
-        file.name(), configuration, present.state().configuration());
+    fileCheck.checkAddedOptions(file.name(), configuration, present.state().configuration());
     return configuration;
   }
 

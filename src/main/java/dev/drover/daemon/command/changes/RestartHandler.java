@@ -10,7 +10,6 @@ import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.readiness.LiveClusterReader;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.OperatorRequest.BeginRestart;
@@ -71,7 +70,7 @@ public final class RestartHandler {
 
   /** Responds with the progress of a restart. */
   public void show(ShowRestart command, LeaderCommandContext request) {
-    
+
     request.respond(JsonResponse.of(finisher.progressOf(command.id())));
   }
 

@@ -92,7 +92,6 @@ public final class RulesUpdateHandler {
         problem -> request.respond(CommandResponse.invalid(problem)));
   }
 
-
   private Optional<CommandResponse> rejectIfMemberIsTooOld() {
     return protocolVersions
         .findRefusal(context.site().memberNames())

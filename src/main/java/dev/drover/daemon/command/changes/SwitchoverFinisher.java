@@ -18,7 +18,6 @@ import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.rules.DiagnosisWithFallback;
 import dev.drover.model.config.Configuration;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.SwitchoverId;
 import dev.drover.protocol.SwitchoverProgress;
@@ -264,8 +263,7 @@ public final class SwitchoverFinisher {
 
   private SwitchoverPolicy createPolicy() {
     Map<String, String> files = rules.filesForReports();
-    return new SwitchoverPolicy(
-        (checks, facts) -> diagnosis.judgeSwitchover(files, checks, facts));
+    return new SwitchoverPolicy((checks, facts) -> diagnosis.judgeSwitchover(files, checks, facts));
   }
 
   private Instant now() {

@@ -19,7 +19,6 @@ import dev.drover.daemon.readiness.LiveClusterReader;
 import dev.drover.model.config.ClientEndpoint;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.protocol.OperatorRequest.ShowSwitchover;
@@ -111,7 +110,6 @@ public final class SwitchoverHandler {
               .formatted(ReadinessHandler.TIME_LIMIT.toSeconds()));
     }
   }
-
 
   /** Notes which parts answer other nodes now. Only their silence afterwards is a failure. */
   private void askEndpoints(

@@ -4,7 +4,6 @@ import dev.drover.change.ConfigurationTextReader;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.InputException;
 import dev.drover.format.configuration.CheckMistake;
-import dev.drover.format.yaml.FormerOptionNames;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlTreeReader;
@@ -15,28 +14,21 @@ import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.signer.OtherSignerCodes;
-import dev.drover.protocol.Capability;
-import dev.drover.state.ClusterStateSnapshot;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
- * Rejects a cluster file with settings that a running cluster cannot use, and any file while a node runs an unsupported release.
+ * Rejects a cluster file with settings that a running cluster cannot use, and any file while a node
+ * runs an unsupported release.
  */
 public final class ClusterFileCheck {
-
 
   /** The names of all members, which must be able to read each file. */
   private final Supplier<List<String>> members;
 
   private final NodeProtocolVersions protocolVersions;
 
-  public ClusterFileCheck(
-      Supplier<List<String>> members, NodeProtocolVersions protocolVersions) {
+  public ClusterFileCheck(Supplier<List<String>> members, NodeProtocolVersions protocolVersions) {
     this.members = members;
     this.protocolVersions = protocolVersions;
   }
@@ -52,7 +44,8 @@ public final class ClusterFileCheck {
   }
 
   /**
-   * Checks the options that a file adds to the present one. Those of the present file were accepted before, so they do not prevent changes.
+   * Checks the options that a file adds to the present one. Those of the present file were accepted
+   * before, so they do not prevent changes.
    *
    * @throws IllegalArgumentException if such an option is invalid, or a node is unsupported
    */
@@ -63,11 +56,6 @@ public final class ClusterFileCheck {
     checkHealthChecks(name, configuration);
     checkSecretFiles(name, configuration, present);
   }
-
-
-
-
-
 
   /** No reader validates the checks and role commands of a CIB. */
   private static void checkHealthChecks(String name, Configuration configuration) {
@@ -105,12 +93,12 @@ public final class ClusterFileCheck {
         throw new IllegalArgumentException(
             found + ", expected that option only for a `systemd:` unit");
       }
-      
     }
   }
 
   /** Rejects a new reference to a file that would be used as the password itself. */
-  private static void checkSecretFiles(String name, Configuration configuration, Configuration present) {
+  private static void checkSecretFiles(
+      String name, Configuration configuration, Configuration present) {
     var added = ConfigurationSettings.list(configuration);
     added.removeIf(setting -> !setting.value().startsWith(Secrets.FILE_PREFIX));
     added.removeIf(setting -> isReadByCheck(setting, configuration));
@@ -130,7 +118,6 @@ public final class ClusterFileCheck {
             found
                 + ", expected it before an absolute path, in a password of a check, of an alert, or of an OCF or fence agent");
       }
-      
     }
   }
 
@@ -156,6 +143,4 @@ public final class ClusterFileCheck {
       throw new IllegalArgumentException(invalid.getMessage(), invalid);
     }
   }
-
-
 }

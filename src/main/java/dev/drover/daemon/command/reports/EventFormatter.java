@@ -1,9 +1,9 @@
 package dev.drover.daemon.command.reports;
 
-import dev.drover.protocol.ResponseData;
-import dev.drover.protocol.ReportedEvent;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
+import dev.drover.protocol.ReportedEvent;
+import dev.drover.protocol.ResponseData;
 import dev.drover.state.ClusterStateSnapshot.ClusterEvent;
 import dev.drover.state.EventRetention;
 import java.time.Instant;
@@ -16,8 +16,9 @@ public final class EventFormatter {
   private EventFormatter() {}
 
   /**
-   * Responds with the events, and with one more where some may be missing. The text has each as {@code INDEX TIME LINE}. On
-   * request, a mark follows the time: {@code !} for a problem, else {@code -}, and then the author.
+   * Responds with the events, and with one more where some may be missing. The text has each as
+   * {@code INDEX TIME LINE}. On request, a mark follows the time: {@code !} for a problem, else
+   * {@code -}, and then the author.
    *
    * @param kept all events that are kept, the oldest first
    */
@@ -36,7 +37,8 @@ public final class EventFormatter {
             .filter(event -> event.index() > request.afterIndex())
             .map(event -> toReported(event, request))
             .toList();
-    String text = reported.stream().map(event -> format(event, request)).collect(Collectors.joining("\n"));
+    String text =
+        reported.stream().map(event -> format(event, request)).collect(Collectors.joining("\n"));
     return CommandResponse.ok(text).withData(ResponseData.ofEvents(reported));
   }
 
@@ -45,10 +47,12 @@ public final class EventFormatter {
     String text = event.text().replaceAll("\\s*\n\\s*", "; ");
     ClusterEvent.Repetition folded = event.repetition();
     if (folded != null && folded.count() != 1) {
-      text += " (%d times since %s)".formatted(folded.count(), Instant.ofEpochMilli(folded.since()));
+      text +=
+          " (%d times since %s)".formatted(folded.count(), Instant.ofEpochMilli(folded.since()));
     }
     String author = request.hasAuthors() && event.author() != null ? event.author() : "";
-    return new ReportedEvent(event.index(), event.time(), !Boolean.FALSE.equals(event.problem()), text, author);
+    return new ReportedEvent(
+        event.index(), event.time(), !Boolean.FALSE.equals(event.problem()), text, author);
   }
 
   private static String format(ReportedEvent event, ShowEvents request) {

@@ -167,7 +167,7 @@ public final class RecordingHandler {
 
   private void answer(
       String member, CommandRequest request, Consumer<CommandResponse> respond, Query query) {
-    
+
     thread.answer(
         () -> {
           try {

@@ -219,7 +219,8 @@ final class CommandHandlers {
   }
 
   void showEvents(ShowEvents command, LeaderCommandContext request) {
-    request.respond(EventFormatter.toResponse(replicatedState.current().snapshot().events(), command));
+    request.respond(
+        EventFormatter.toResponse(replicatedState.current().snapshot().events(), command));
   }
 
   void answerMember(CommandRequest command, Consumer<CommandResponse> respond) {
@@ -253,8 +254,7 @@ final class CommandHandlers {
 
   private void showCondition(Consumer<CommandResponse> respond) {
     NodeCondition condition = localNode.condition().get();
-    var data =
-        ResponseData.ofDaemon(NodeCondition.RELEASE, condition.disabledUnit());
+    var data = ResponseData.ofDaemon(NodeCondition.RELEASE, condition.disabledUnit());
     respond.accept(CommandResponse.ok(condition.toText()).withData(data));
   }
 

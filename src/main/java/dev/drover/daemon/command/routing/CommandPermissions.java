@@ -22,9 +22,7 @@ final class CommandPermissions {
   /** Applies a configuration file that changes nothing but {@link OperatingSettings}. */
   static final String APPLY_RESOURCE_STATES = "config-apply-states";
 
-  /**
-   * What stands in for a command of operators with fewer rights.
-   */
+  /** What stands in for a command of operators with fewer rights. */
   private static final Map<OperatorRole, Map<String, String>> SUBSTITUTES =
       Map.of(
           OperatorRole.READ,

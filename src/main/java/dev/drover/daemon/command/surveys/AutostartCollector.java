@@ -1,7 +1,5 @@
 package dev.drover.daemon.command.surveys;
 
-import dev.drover.protocol.TypedResults;
-import dev.drover.model.status.Autostarts;
 import dev.drover.analysis.diagnosis.SingleNodeServices;
 import dev.drover.analysis.diagnosis.UnitStarters;
 import dev.drover.daemon.command.surveys.NodeSurvey.Question;
@@ -10,14 +8,14 @@ import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.fact.StartedByOtherUnit;
-import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.model.status.Autostarts;
+import dev.drover.protocol.TypedResults;
 import dev.drover.transport.peer.PeerRole;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Asks nodes which services they start by themselves, at boot or because of other units, although
@@ -62,8 +60,7 @@ final class AutostartCollector {
     ObservationSurvey observations = new ObservationSurvey(survey.answeringNodes(configuration));
     observations.askAboutBoot(services);
     List<Question> questions = observations.questions();
-    autostartedServices.replaceAll(
-        (node, found) -> found.limitedTo(services));
+    autostartedServices.replaceAll((node, found) -> found.limitedTo(services));
     boolean isWrong =
         !SingleNodeServices.startedAtBoot(configuration, autostartedServices).isEmpty()
             || starters.find(autostartedServices).stream().anyMatch(StartedByOtherUnit::runsOnce);
@@ -84,8 +81,6 @@ final class AutostartCollector {
                 (question, response) ->
                     autostartedServices.put(question.node(), TypedResults.autostartsIn(response))));
   }
-
-
 
   /** Returns the last answer of each node. */
   Map<String, Autostarts> autostartedServices() {

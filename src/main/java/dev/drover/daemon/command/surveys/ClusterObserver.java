@@ -1,6 +1,5 @@
 package dev.drover.daemon.command.surveys;
 
-import dev.drover.model.status.Autostarts;
 import dev.drover.analysis.diagnosis.HealthProblems;
 import dev.drover.analysis.observation.ClusterObservation;
 import dev.drover.analysis.observation.ClusterObservation.OtherNode;
@@ -24,6 +23,7 @@ import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.status.Autostarts;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
@@ -129,7 +129,10 @@ public final class ClusterObserver {
   }
 
   private List<ClusterProblem> findUnsupportedNodes() {
-    return dependencies.messaging().protocolVersions().findUnsupported(context.site().nodeList().names());
+    return dependencies
+        .messaging()
+        .protocolVersions()
+        .findUnsupported(context.site().nodeList().names());
   }
 
   /** Returns what this member knows now, whether it leads or not. */

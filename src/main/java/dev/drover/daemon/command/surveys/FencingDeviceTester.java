@@ -8,7 +8,6 @@ import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.MemberRequest.RecordDeviceTest;
 import dev.drover.protocol.OperatorRequest.TestDevice;
@@ -56,8 +55,7 @@ public final class FencingDeviceTester {
   private void record(String device, FenceAgentResult result, Consumer<String> then) {
     String leader =
         leadership.activeLeader() == null ? leadership.reachableLeader() : context.node();
-    if (leader == null
-        ) {
+    if (leader == null) {
       then.accept("");
       return;
     }

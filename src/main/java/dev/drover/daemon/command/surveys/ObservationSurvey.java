@@ -1,7 +1,5 @@
 package dev.drover.daemon.command.surveys;
 
-import dev.drover.protocol.TypedResults;
-import dev.drover.model.status.Autostarts;
 import dev.drover.analysis.diagnosis.SingleNodeServices;
 import dev.drover.analysis.diagnosis.UnitStarters;
 import dev.drover.change.ObservationCollector;
@@ -18,6 +16,7 @@ import dev.drover.model.config.Secrets;
 import dev.drover.model.fact.FindingText;
 import dev.drover.model.fact.MissingSecretFile;
 import dev.drover.model.fact.WithoutReach;
+import dev.drover.model.status.Autostarts;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.MemberRequest;
 import dev.drover.protocol.MemberRequest.DescribeUnits;
@@ -27,6 +26,7 @@ import dev.drover.protocol.MemberRequest.FindReadableSecrets;
 import dev.drover.protocol.MemberRequest.HasReach;
 import dev.drover.protocol.MemberRequest.NodeQuestion;
 import dev.drover.protocol.MemberRequest.ReadMetadata;
+import dev.drover.protocol.TypedResults;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.verification.Observations;
 import java.util.ArrayList;
@@ -176,8 +176,7 @@ public final class ObservationSurvey {
     }
     if (!silentNodes.isEmpty()) {
       collector.addUnchecked(
-          "the units on %s: no answer from systemd"
-              .formatted(FindingText.names(silentNodes)));
+          "the units on %s: no answer from systemd".formatted(FindingText.names(silentNodes)));
     }
     return collector.collect("no node has reported metadata");
   }

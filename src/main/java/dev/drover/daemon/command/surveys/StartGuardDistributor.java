@@ -4,23 +4,17 @@ import dev.drover.controller.dispatch.EventLine;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.leader.ActiveLeader;
-import dev.drover.executor.UnitName;
-import dev.drover.executor.systemd.UnitDefinitions;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.GuardedUnits;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
-import dev.drover.protocol.MemberRequest.DescribeUnits;
 import dev.drover.protocol.MemberRequest.GuardUnits;
-import dev.drover.protocol.ResponseData;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -37,7 +31,6 @@ public final class StartGuardDistributor {
   private static final Duration REPEAT_INTERVAL = Duration.ofMinutes(1);
 
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
-
 
   /** The latest request to a node, and when it is to be repeated. */
   private record Request(String daemonStartId, Map<String, AgentId> units, Instant due) {}
@@ -114,7 +107,7 @@ public final class StartGuardDistributor {
     if (request.units().isEmpty() && response.succeeded()) {
       setFlag(leader, node, NodeFlag.HAS_START_GUARDS, null);
       setFlag(leader, node, NodeFlag.START_GUARD_FAILURE, null);
-    
+
     } else if (response.succeeded()) {
       setFlag(leader, node, NodeFlag.START_GUARD_FAILURE, null);
     } else {
@@ -125,8 +118,6 @@ public final class StartGuardDistributor {
       }
     }
   }
-
-
 
   private void recordFailure(ActiveLeader leader, String node, String reason) {
     if (!reason.equals(flagOf(leader, node, NodeFlag.START_GUARD_FAILURE))) {

@@ -103,7 +103,6 @@ class AgentToolForwarderTest {
     }
   }
 
-
   @Test
   void rejectedRequestIsNotRetried() throws Exception {
     String ended =

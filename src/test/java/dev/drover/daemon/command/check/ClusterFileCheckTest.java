@@ -8,7 +8,6 @@ import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
 import dev.drover.protocol.ClusterMessage.LogStatus;
-import dev.drover.state.ClusterStateSnapshot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -26,12 +25,10 @@ class ClusterFileCheckTest {
         .hasMessageContaining("w runs a release before 0.7.0");
   }
 
-
   @Test
   void rejectsEveryFileWhileAMemberRunsAnUnsupportedRelease() {
     NodeProtocolVersions versions = new NodeProtocolVersions("a", warning -> {});
-    ClusterFileCheck check =
-        new ClusterFileCheck(() -> List.of("a", "b"), versions);
+    ClusterFileCheck check = new ClusterFileCheck(() -> List.of("a", "b"), versions);
     check.check("c.yaml", "nodes: [a]");
     versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, null, null));
     assertEquals(
@@ -59,8 +56,6 @@ class ClusterFileCheckTest {
           .hasMessageContaining("expected it before an absolute path");
     }
   }
-
-
 
   private static void checkParameter(String agent, String parameter) throws Exception {
     String text =

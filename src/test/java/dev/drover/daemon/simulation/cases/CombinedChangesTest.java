@@ -1,6 +1,5 @@
 package dev.drover.daemon.simulation.cases;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.change.ClusterSession;
@@ -26,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows that a command is one log entry. */
 @Tag(TestLevel.SWEEPS)
@@ -40,7 +39,7 @@ class CombinedChangesTest {
   }
 
   private ClusterStore open(boolean isMemberUnknown) {
- if (isMemberUnknown) {
+    if (isMemberUnknown) {
       // The new daemons have never heard the release of n3, and assume a supported one.
       cluster.shutDown("n3");
       cluster.restart("n1");
@@ -74,8 +73,7 @@ class CombinedChangesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
- void changeTakesOneEntry(boolean isMemberUnknown)
-      throws Exception {
+  void changeTakesOneEntry(boolean isMemberUnknown) throws Exception {
     ClusterStore store = open(isMemberUnknown);
     NodeModeChange standby = new NodeModeChange(NodeMode.STANDBY, true, List.of("n2", "n3"));
     standby.send(store, Mode.PLAIN);

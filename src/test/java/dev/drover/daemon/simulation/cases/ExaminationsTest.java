@@ -2,19 +2,15 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.SimulatedExaminations;
-import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.fact.ExaminationKind;
 import dev.drover.model.plan.ExaminationResult;
 import dev.drover.model.plan.ExaminationResult.Defect;
-import dev.drover.protocol.Capability;
-import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
@@ -304,7 +300,6 @@ class ExaminationsTest {
     assertThat(test.get().text()).contains("reports n1 as off");
     assertThat(status()).contains("reports n1 as off");
   }
-
 
   @Test
   void verifyChecksTheReachOfBothMembers() {

@@ -4,24 +4,17 @@ import static dev.drover.daemon.simulation.Setup.Feature.GUARDED_UNIT;
 import static dev.drover.daemon.simulation.Setup.Feature.UNIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.ClusterFile;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
-import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.SimulatedServices;
-import dev.drover.executor.local.AutostartFinder;
-import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.levels.TestLevel;
-import dev.drover.protocol.Capability;
-import dev.drover.protocol.ClusterMessage;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a running cluster does and says when something else starts one of its units. */
@@ -204,5 +197,4 @@ class ForeignStartTest {
       assertThat(isGuarded(cluster, "n2")).isTrue();
     }
   }
-
 }

@@ -13,7 +13,6 @@ import dev.drover.daemon.simulation.Step;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.task.Task;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.LeaderToken;
@@ -61,7 +60,6 @@ class HandoverInClusterTest {
   private static String status(ScriptedCluster cluster) {
     return cluster.status().replaceAll("\\s+", " ");
   }
-
 
   @Test
   void operatorEndsAnOverdueWaitOnlyAfterAWarning() {
@@ -248,8 +246,6 @@ class HandoverInClusterTest {
           .contains("expected more than 0");
     }
   }
-
-
 
   @Test
   void copyOfEarlierRulesIsAProblem() {

@@ -158,5 +158,4 @@ class RecordedDecisionsTest {
     List<Recording> all = new RecordingCheck(cluster.simulation).checkAll();
     return all.get(all.size() - 1).ownRules();
   }
-
 }

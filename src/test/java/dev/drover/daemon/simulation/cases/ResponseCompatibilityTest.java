@@ -1,11 +1,10 @@
 package dev.drover.daemon.simulation.cases;
 
-import dev.drover.daemon.command.agents.AgentToolHandler;
-import dev.drover.protocol.TypedResults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.daemon.command.agents.AgentToolHandler;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
@@ -20,6 +19,7 @@ import dev.drover.protocol.OperatorRequest.ShowStatus;
 import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.protocol.ResponseData.CommittedChange;
 import dev.drover.protocol.ResponseData.ConfigurationState;
+import dev.drover.protocol.TypedResults;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
 import java.io.IOException;
@@ -65,7 +65,7 @@ class ResponseCompatibilityTest {
         preview(new ConfigurationOverride(Kind.RESOURCE_OPTION, "web", "target-role", "Stopped"));
 
     assertThat(send(standby).result().preview().forecast().basis()).isNotEmpty();
- assertEquals(new ChangePreview(false, List.of(), List.of()), withoutForecast(send(preview())));
+    assertEquals(new ChangePreview(false, List.of(), List.of()), withoutForecast(send(preview())));
     assertThat(send(disable).result().preview().disturbed()).contains("web");
   }
 
@@ -82,7 +82,7 @@ class ResponseCompatibilityTest {
             new ConfigurationOverride(Kind.CLUSTER_OPTION, "", "batch-limit", "5"),
             new ConfigurationOverride(Kind.LOCATION, "web", "n2", "INFINITY"));
     send(new OverrideConfiguration(overrides.get(0)));
- send(new OverrideConfiguration(overrides.get(1)));
+    send(new OverrideConfiguration(overrides.get(1)));
     CommandResponse move = send(new OverrideConfiguration(overrides.get(2)));
     CommittedChange change = move.result().change();
     String comment =
@@ -95,9 +95,7 @@ class ResponseCompatibilityTest {
     assertEquals(Long.toString(change.index()), send(new ShowConfigurationIndex()).text());
     CommandResponse shown = send(new ShowConfiguration());
     assertEquals(cluster.configuration() + comment, shown.text());
-    assertEquals(
-        shown.text(),
-        send(new ShowConfiguration(true)).text());
+    assertEquals(shown.text(), send(new ShowConfiguration(true)).text());
     assertEquals(
         new ConfigurationState(
             change.index(),
@@ -113,14 +111,17 @@ class ResponseCompatibilityTest {
     CommandResponse response = send(new ShowEvents(0, true, true));
 
     assertMatches("(\\d+ \\d{4}-\\S+Z [-!]\\S* .+\n?)+", response);
-    assertThat(response.result().events()).isEqualTo(TypedResults.eventsIn(CommandResponse.ok(response.text())));
+    assertThat(response.result().events())
+        .isEqualTo(TypedResults.eventsIn(CommandResponse.ok(response.text())));
   }
 
   @Test
   void valuesOfAnAttributeAreInTheDataAndInTheText() {
     cluster.succeed("attribute-set", Map.of("node", "n2", "name", "height", "value", "17"));
 
-    CommandResponse response = cluster.send(AgentToolHandler.VERB, Map.of("do", "get-all", "name", "height", "node", "n1"));
+    CommandResponse response =
+        cluster.send(
+            AgentToolHandler.VERB, Map.of("do", "get-all", "name", "height", "node", "n1"));
 
     assertEquals("name=\"height\" host=\"n2\" value=\"17\"", response.text());
     assertEquals(Map.of("n2", "17"), response.result().valuesByNode());

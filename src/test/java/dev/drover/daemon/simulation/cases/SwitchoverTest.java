@@ -14,7 +14,6 @@ import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.JsonResponse;
-import dev.drover.protocol.MessageCodec;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.protocol.OperatorRequest.SetAttribute;
@@ -24,12 +23,10 @@ import dev.drover.protocol.SwitchoverProgress;
 import dev.drover.protocol.SwitchoverProgress.Stage;
 import dev.drover.protocol.SwitchoverReport;
 import dev.drover.raft.replica.RaftReplica;
-import dev.drover.state.ConfigurationOverride;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -713,6 +710,4 @@ class SwitchoverTest {
       assertThat(reject(cluster, "web", "n2")).contains(older + " runs a release before");
     }
   }
-
-
 }

@@ -11,7 +11,6 @@ import dev.drover.daemon.simulation.SimulatedServices.State;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.status.OcfExitCode;
-import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.MessageCodec;
@@ -23,7 +22,6 @@ import dev.drover.protocol.SwitchoverProgress;
 import dev.drover.protocol.SwitchoverProgress.Phase;
 import dev.drover.protocol.SwitchoverProgress.Stage;
 import dev.drover.protocol.SwitchoverReport;
-import dev.drover.raft.replica.RaftReplica;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.LogEntry;
 import java.nio.file.Files;
@@ -530,11 +528,9 @@ class SwitchoverWatchTest {
     assertThat(countPromotionsElsewhere()).isEqualTo(before);
   }
 
-
   private long countPromotionsElsewhere() {
     return cluster.countCalls("promote db") - cluster.countCalls("promote db " + target);
   }
-
 
   /** Adds a resource to the file of HAProxy, with a colocation. */
   private static UnaryOperator<String> adding(String resource, String colocation) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.DaemonProcess;
 import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
@@ -12,16 +11,12 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
-import dev.drover.protocol.ClusterMessage.LogStatus;
 import dev.drover.protocol.LeaderToken;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
-import dev.drover.transport.peer.PeerIdentity;
-import dev.drover.transport.peer.PeerRole;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -475,7 +470,6 @@ class TwoMemberFailoverTest {
       assertTrue(cluster.isLogged("fencing n1 failed", "it is reachable again"), cluster::log);
     }
   }
-
 
   @Test
   void stallAfterAFailedCallDoesNotRepeatTheDelay() {

@@ -2,17 +2,13 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
-import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.SimulatedRequests;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.levels.TestLevel;
-import dev.drover.protocol.Capability;
-import dev.drover.protocol.ClusterMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -261,7 +257,5 @@ class ValidatorKeyTest {
     start(PAIR);
     assertThat(cluster.send("config-apply", forced(PAIR.text().replace(": hx", ": cx"))).text())
         .contains("expected `hx` and 40 hexadecimal digits");
-
-    
   }
 }
