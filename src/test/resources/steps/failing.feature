@@ -30,7 +30,7 @@ Feature: Every check can fail
     # found: ash is online
     And node "ash" is unclean as seen by "elm"
     # found: ash is online
-    And node "ash" is pending in the eyes of "elm"
+    And node "ash" is pending as seen by "elm"
     # found: has quorum
     And the cluster has no quorum
     # found: has quorum
@@ -84,7 +84,7 @@ Feature: Every check can fail
     # found: mail runs on elm
     And the expectation {stopped: mail} is met
     # found: disk runs on ash
-    And the expectation {stopped: disk} holds
+    And the expectation {stopped: disk} is met
 
   Scenario: A failover
     Given the cluster in "shop.yaml"
@@ -112,7 +112,7 @@ Feature: Every check can fail
     # found: the reasons given are
     And the reason for "fence ash" contains "overheated"
     # found: the reasons given are
-    And the reason for "web" speaks of "overheated"
+    And the reason for "web" contains "overheated"
     # found: the reasons given are
     And the rules and facts about "ash" mention "overheated"
     # found: has noticed every fault of ash
@@ -143,7 +143,7 @@ Feature: Every check can fail
     # found: actions performed
     And "db" received the notification post-stop on "elm"
     # found: actions performed
-    And "db" got the notification pre-stop on "elm"
+    And "db" received the notification pre-stop on "elm"
     # found: it did post-start
     And the expectation {never: [unfence ash, post-start db, pre-promote db, post-promote db]} is met
     When node "ash" goes into standby

@@ -1,5 +1,6 @@
 package dev.drover.cli;
 
+import picocli.CommandLine.Model.OptionSpec;
 import static dev.drover.format.SpellingSuggestion.hintLine;
 
 import dev.drover.change.edit.InvalidWordsException;
@@ -74,7 +75,7 @@ final class ErrorReporter implements IExecutionExceptionHandler {
       String word = unmatched.getUnmatched().get(0);
       if (word.startsWith("-")) {
         String name = word.split("=", 2)[0];
-        return "unknown option `" + name + "`" + hintLine(name, command.optionsMap().keySet());
+        return "unknown option `" + name + "`" + hintForOption(name, command);
       }
       return command.subcommands().isEmpty()
           ? "unexpected argument `" + word + "`"
@@ -90,6 +91,27 @@ final class ErrorReporter implements IExecutionExceptionHandler {
         : message;
   }
 
+  /** Names an option with a similar name, or else those that begin with the same word. */
+  private static String hintForOption(String name, CommandSpec command) {
+    String similar = hintLine(name, command.optionsMap().keySet());
+    List<String> related =
+        command.options().stream()
+            .filter(option -> !option.hidden())
+            .map(OptionSpec::longestName)
+            .filter(other -> firstWordOf(other).equals(firstWordOf(name)))
+            .sorted()
+            .toList();
+    return similar.isEmpty() && !related.isEmpty() ? suggest(related) : similar;
+  }
+
+  private static String firstWordOf(String option) {
+    return option.replaceFirst("^-+", "").split("-", 2)[0];
+  }
+
+  private static String suggest(List<String> names) {
+    return "\nhint: did you mean `" + String.join("` or `", names) + "`?";
+  }
+
   /** Names the commands of this name at a deeper level, or else one with a similar name. */
   private static String hintForCommand(String word, CommandSpec parent) {
     List<String> nested =
@@ -101,7 +123,7 @@ final class ErrorReporter implements IExecutionExceptionHandler {
             .toList();
     return nested.isEmpty()
         ? hintLine(word, parent.subcommands().keySet())
-        : "\nhint: did you mean `" + String.join("` or `", nested) + "`?";
+        : suggest(nested);
   }
 
   private static Stream<CommandSpec> descendantsOf(CommandSpec parent) {

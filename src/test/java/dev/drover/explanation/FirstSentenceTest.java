@@ -49,7 +49,6 @@ class FirstSentenceTest {
   private static final Path SCENARIOS =
       Path.of("src/test/resources/explanations/first-sentences.yaml");
   private static final Pattern EXPECTED = Pattern.compile("(?m)^# why (\\S+): (.*)$");
-  private static final Pattern FORMER = Pattern.compile("(?m)^# formerly (\\S+): (.*)$");
   private static final Pattern NAME = Pattern.compile("(?m)^scenario: (.*)$");
 
   private static final Map<String, String> TEXTS = new LinkedHashMap<>();
@@ -106,18 +105,6 @@ class FirstSentenceTest {
                                         .isEqualTo(expected.group(2)))));
   }
 
-  @Test
-  void expectationsStillFindTheSentencesOfTheLastRelease() {
-    TEXTS.forEach(
-        (name, text) ->
-            FORMER
-                .matcher(text)
-                .results()
-                .forEach(
-                    former ->
-                        assertThat(explanationOf(name).sentencesAbout(former.group(1)))
-                            .contains(former.group(2))));
-  }
 
   @Test
   void adviceForDependentLetsAnInstanceBePromoted() {

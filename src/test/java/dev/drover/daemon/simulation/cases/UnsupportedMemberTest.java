@@ -1,5 +1,7 @@
 package dev.drover.daemon.simulation.cases;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.ClusterMember;
@@ -40,13 +42,14 @@ class UnsupportedMemberTest {
   }
 
   @Test
-  void olderMemberIsOneErrorUntilItIsUpgraded() {
+  void olderMemberIsOneErrorUntilItIsUpgraded() throws IOException {
     announce(OLDEST_VERSION - 1);
 
     assertThat(cluster.status().replaceAll("\\s+", " "))
-        .containsIgnoringCase("error")
         .contains(follower.name + " runs a release before 0.7.0, which is no longer supported");
-    assertThat(statusJson()).containsOnlyOnce("\"node-unsupported\"");
+    assertThat(new JsonMapper().readTree(statusJson()).get("problems"))
+        .map(problem -> problem.get("severity").asText() + " " + problem.get("id").asText())
+        .containsExactly("error node-unsupported");
     assertThat(cluster.events()).contains(follower.name + ": runs an unsupported release");
 
     announce(OLDEST_VERSION);
