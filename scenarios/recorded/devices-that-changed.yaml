@@ -6,6 +6,6 @@ cluster: devices-that-changed.xml
 steps:
   - then:
       - {because: unfence a, says: Device parameters changed}
-      - {because: unfence b, says: reload}
-      - {because: unfence c, says: reschedule}
+      - {because: unfence b, says: changed without a restart}
+      - {because: unfence c, says: changed for its monitor}
       - {because: unfence d, says: Device definition changed}

@@ -9,7 +9,7 @@ steps:
   - then:
       - {because: silent, says: peer process is no longer available}
       - {because: banned, says: membership criteria}
-      - {because: strange, says: unknown state}
+      - {because: strange, says: join state is not recognized}
       - {because: unheard, says: has not been seen}
       - {because: late, says: pending timed out}
       - never: [start web on newcomer, start web on joining]

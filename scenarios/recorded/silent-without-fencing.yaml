@@ -8,4 +8,3 @@ quorum: given
 steps:
   - then:
       - {because: b, says: should be running but does not answer}
-      - {because: b, says: unexpectedly down} # the wording of earlier releases

@@ -106,22 +106,7 @@ judge_waiting() {
   [[ $waiting != @(never|suspended) ]] || doubt_waiting
 }
 
-# Succeeds if the parameter is set, and no standby is known to have an agent without it.
-may_continue_alone() {
-  local node
-  [[ $continue_alone_after =~ ^[1-9][0-9]{0,8}$ ]] || return
-  for node in "${other_nodes[@]}"; do
-    ! has_older_agent "$node" || return
-  done
-}
-
-do_all_agents_publish() {
-  local node running
-  ((${#lost_nodes[@]} == 0)) && running=$(running_nodes) || return
-  for node in $running; do
-    [[ $node = "$this_node" || -n $(claim_of "$node") ]] || return
-  done
-}
+may_continue_alone() { [[ $continue_alone_after =~ ^[1-9][0-9]{0,8}$ ]]; }
 
 # Succeeds if too few senders acknowledge commits. That of a fenced node remains until its timeout.
 do_commits_wait() {
@@ -195,7 +180,7 @@ update_record() {
   local wanted
   wanted=$(find_marks)
   if [[ $version = "$NO_RECORD" ]]; then
-    if may_continue_alone && ((${#synchronous_nodes[@]} > 0)) && do_all_agents_publish; then write_record "$wanted" 2>/dev/null; fi
+    if may_continue_alone && ((${#synchronous_nodes[@]} > 0 && ${#lost_nodes[@]} == 0)); then write_record "$wanted" 2>/dev/null; fi
   elif [[ -z $wanted ]] && ! may_continue_alone; then
     call_record --if-version "$version" --delete >/dev/null && version=$NO_RECORD marks=''
   else

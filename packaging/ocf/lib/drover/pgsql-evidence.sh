@@ -5,11 +5,9 @@
 # that time, and has its name. So a sender that was then the only one with this name is the standby's.
 # shellcheck shell=bash disable=SC2034,SC2154 # the agent's files share their variables
 
-# Its value is RECEIVER:MICROSECONDS, or NO_STREAM. The agent of release 0.6.0 does not set it.
+# Its value is RECEIVER:MICROSECONDS, or NO_STREAM.
 STREAM_ATTRIBUTE=$resource-stream
 NO_STREAM=none
-# A claim that is not renewed for so many microseconds was left by an agent that has been replaced by that of 0.6.0.
-CLAIM_TIMEOUT=60000000
 # The seconds for which a job watches for a stream. Each monitor that finds none extends them.
 ANNOUNCER_TIMEOUT=6
 # The column with which a standby's monitor reads its claim.
@@ -65,28 +63,12 @@ announce() {
 
 # The primary keeps a note about each node:
 #   known     the sender that was verified last, as ID-START
-#   evidence  `claim` or `address`, by which it was verified
+#   evidence  `claim`; the agent of release 0.7.0 also writes `address`, which proves nothing
 #   address   from where it came
 #   alone_at  the time from which no second sender has had the node's name, or `never` while one has
 read_sender_note() {
   { read -r known evidence address alone_at <"$run/sender-$1"; } 2>/dev/null || known=- evidence=- address=- alone_at=0
-}
-
-# has_older_agent NODE: succeeds if its last sender could only be verified by its address.
-has_older_agent() {
-  local known evidence address alone_at
-  read_sender_note "$1"
-  [[ $evidence = address ]]
-}
-
-# is_address_of NODE ADDRESS
-is_address_of() { timeout 2 getent ahosts "$1" | awk -v wanted="$2" '$1 == wanted { found = 1 } END { exit !found }'; }
-
-# is_usual_sender NODE ID: judges the sender of a node whose agent publishes nothing. It must come from the same address as the last
-# one, or from that of the node's name. The first one suffices unless it had a rival.
-is_usual_sender() {
-  { [[ $address = "${sender_address[$2]}" || ($address = - && $alone_at = 0) ]] || is_address_of "$1" "${sender_address[$2]}"; } &&
-    is_listed "$1" "$(running_nodes)"
+  [[ $evidence = claim ]] || known=-
 }
 
 # judge_sender NODE ID: updates the note by the only sender with the node's name.
@@ -99,8 +81,6 @@ judge_sender() {
     [[ $known != "$sender" ]] || known=- alone_at=$server_time
   elif [[ $claim =~ :([0-9]{1,18})$ ]] && ((since <= BASH_REMATCH[1] && BASH_REMATCH[1] <= server_time)); then
     known=$sender evidence=claim address=${sender_address[$2]}
-  elif [[ $known != "$sender" ]] && { [[ -z $claim ]] || ((server_time - since > CLAIM_TIMEOUT)); } && is_usual_sender "$1" "$2"; then
-    known=$sender evidence=address address=${sender_address[$2]}
   elif [[ $known != "$sender" && -n $claim ]]; then
     # An idle primary would send its next message only after half of a timeout. This empty commit does not wait.
     query 'SET synchronous_commit = off' 'SELECT pg_current_xact_id()' >/dev/null

@@ -159,13 +159,12 @@ find_obstacle_to_leaving() {
 # Says why continue_alone_after has no effect.
 report_idle_parameter() {
   local -x DROVER_TOOL_TIMEOUT=1
-  local answer other_nodes lost_nodes
+  local answer
   if [[ -z $synchronous_names ]] && ! is_alone; then
     answer='replication is asynchronous; set synchronous_standby_names on every node'
   elif ! find_obstacle_to_leaving; then
     read_record
     [[ $version != "$NO_RECORD" ]] || answer='no standby has been synchronous since it was set'
-    read_membership && ! may_continue_alone && answer='a standby has the agent of an earlier release; upgrade Drover there'
   fi
   [[ -z $answer ]] || notice "continue_alone_after has no effect, because $answer"
 }

@@ -27,7 +27,8 @@ has_flushed() {
   [[ $(query "SELECT bool_and(flush_lsn >= '$2') FROM pg_stat_replication WHERE application_name = '${1:0:MAX_NAME_LENGTH}'") = t ]]
 }
 
-# Completes the return for an agent of release 0.6.0. Its cluster file bans the promotion of a node with the attribute of a rejoin.
+# Completes the return for an agent without the parameter.
+# A stored cluster file of release 0.6.0 bans the promotion of a node with the attribute of a rejoin.
 hand_over() {
   local node position nodes remaining
   log "the agent was replaced by an earlier one, so commits wait for a standby again"

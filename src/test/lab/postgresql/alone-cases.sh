@@ -196,13 +196,13 @@ case_failed-promotion-leaves-the-former-primary-eligible() {
 
 has_attribute() { [ "$(attribute "$1" "$2")" = "$3" ]; }
 
-case_going-back-to-the-last-release-restores-the-waiting() {
+case_going-back-to-an-agent-without-the-parameter-restores-the-waiting() {
   cp -a "$OCF" "$ROOT/ocf"
   OCF=$ROOT/ocf
   continue_alone
   sed -i /continue_alone_after/d "$OCF/lib/drover/pgsql-metadata.xml"
   eventually "commits do not wait" is_waiting_on node1
-  eventually "the earlier release could promote node2" has_attribute node2 db-rejoin not-eligible
+  eventually "the other agent could promote node2" has_attribute node2 db-rejoin not-eligible
   lead node1
   eventually "node2 stays banned" has_attribute node2 db-rejoin ''
   expect "the marks" "$(marks)" ''

@@ -81,17 +81,6 @@ case_replica-that-cannot-acknowledge-does-no-harm() {
   expect_no_problem node1
 }
 
-# The agent of release 0.6.0 publishes nothing about its stream.
-case_standby-of-the-last-release-qualifies-until-it-has-a-twin() {
-  set_options "$ANY_NODE"
-  start_pair
-  eventually "node2 gets no score" is_scored node1 node2
-  start_replica node2
-  expect_scores '1001 -1000'
-  server node3 stop
-  eventually "node2 gets no score" is_scored node1 node2
-}
-
 case_standby-that-saw-the-primary-continue-with-a-leader-is-not-promoted() {
   start_monitored_pair
   sql node1 'ALTER USER replicator NOREPLICATION'

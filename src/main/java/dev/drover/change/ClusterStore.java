@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the configuration of a running cluster. Uses commands that leaders of all releases know.
+ * Keeps the configuration of a running cluster. 
  */
 public final class ClusterStore implements ConfigurationStore {
 

@@ -14,7 +14,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.PackagedText;
 import dev.drover.loading.DefaultScheduler;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
-import dev.drover.protocol.ReportedEvent;
+import java.time.Instant;
 import dev.drover.protocol.TypedResults;
 import dev.drover.setup.ClusterFolder;
 import dev.drover.setup.NewClusterNodes;
@@ -170,9 +170,11 @@ final class DemoCommand implements Callable<Integer> {
     }
 
     @Override
-    public List<ReportedEvent> events(long afterIndex) throws IOException {
-      return TypedResults.eventsIn(
-          FailedCommandException.requireSuccess(client.send(new ShowEvents(afterIndex, true))));
+    public List<Event> events(long afterIndex) throws IOException {
+      var response = client.send(new ShowEvents(afterIndex, true));
+      return TypedResults.eventsIn(FailedCommandException.requireSuccess(response)).stream()
+          .map(event -> new Event(event.index(), Instant.ofEpochMilli(event.time()), event.text()))
+          .toList();
     }
   }
 }

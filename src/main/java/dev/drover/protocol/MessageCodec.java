@@ -274,7 +274,7 @@ public final class MessageCodec {
 
   /**
    * Requires every field that is not {@code @Nullable}, and uses the names from {@link StoredName}.
-   * Older members omit fields that were added later.
+   * The data of an older release lacks fields that were added later.
    */
   static class RequiredFieldIntrospector extends JacksonAnnotationIntrospector {
     private static final long serialVersionUID = 1L;

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A command that an operator sends to a cluster. It travels as a verb and named texts, which
- * members of all releases understand; only the records here know those names.
+ * all supported members understand; only the records here know those names.
  */
 public sealed interface OperatorRequest {
   /** A request as it is sent. */

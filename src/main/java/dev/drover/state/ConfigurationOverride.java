@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param target the node or resource that is changed; empty for a cluster option
  * @param name the attribute or option; for {@link Kind#LOCATION}, the node
  * @param value null to remove the override; for {@link Kind#LOCATION}, a score
- * @param changedAt the time of the change, in milliseconds since 1970; null if a member of an older
- *     release recorded it
+ * @param changedAt the time of the change, in milliseconds since 1970; null in data of an older release
  * @param endsAt the time at which the leader removes the override, in milliseconds since 1970; null
  *     if it has no end. In a removal, the end of the only override that may be removed.
  * @param role the only role to which a {@link Kind#LOCATION} applies; null for all roles. Members
@@ -52,8 +51,7 @@ public record ConfigurationOverride(
     @Nullable SwitchoverRecord switchoverRecord,
     @Nullable RestartRecord restartRecord) {
   /**
-   * Begins the name of a node attribute or resource option that sets a capacity. Members of older
-   * releases take it for an ordinary one, which no rule reads.
+   * Begins the name of a node attribute or resource option that sets a capacity. 
    */
   public static final String UTILIZATION_PREFIX = "#utilization-";
 

@@ -23,10 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param quorate whether the cluster has quorum after the change
  * @param nodes the changed nodes
  * @param tickets all tickets after the change
- * @param notifications null if no round is left. Older releases ignore this field, and their
- *     patches lack it: a leader that cannot finish the rounds ends them
- * @param memory null if the memory is empty. Older releases ignore this field too: a leader that
- *     cannot keep the memory up to date erases it
+ * @param notifications null if no round is left. An entry in data of an older release lacks it, and so ends the rounds
+ * @param memory null if the memory is empty. An entry in data of an older release lacks it too, and so erases a memory that was not kept up to date
  * @param removedNodes the nodes whose status is deleted; null if there are none
  */
 public record StatusPatch(

@@ -20,7 +20,7 @@ public record NodeCondition(
   public static final @Nullable String RELEASE =
       NodeCondition.class.getPackage().getImplementationVersion();
 
-  /** Returns the line that all releases read: the first three values in their order. */
+  /** Returns the line that the leader reads: the first three values in their order. */
   public String toText() {
     return certificateEnd + " " + freeBytes + " " + dataFolder;
   }

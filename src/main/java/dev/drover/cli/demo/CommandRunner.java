@@ -1,12 +1,15 @@
 package dev.drover.cli.demo;
 
-import dev.drover.protocol.ReportedEvent;
+import java.time.Instant;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 
 /** Port: runs {@code drover} commands against the demo cluster. */
 public interface CommandRunner {
+  /** An event of the cluster, with its log index. */
+  record Event(long index, Instant time, String text) {}
+
   /**
    * Runs a command.
    *
@@ -23,7 +26,7 @@ public interface CommandRunner {
    * @param afterIndex the index of the last known event; 0 for all events
    * @throws IOException if no member answers or no member leads
    */
-  List<ReportedEvent> events(long afterIndex) throws IOException;
+  List<Event> events(long afterIndex) throws IOException;
 
   /** Starts the web console unless it runs already, and returns its address. */
   String startConsole() throws IOException;

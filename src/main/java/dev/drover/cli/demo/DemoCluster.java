@@ -6,7 +6,6 @@ import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
-import dev.drover.protocol.ReportedEvent;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -246,11 +245,11 @@ public final class DemoCluster implements AutoCloseable {
       }
     }
 
-    private void printEvent(ReportedEvent event) {
+    private void printEvent(CommandRunner.Event event) {
       lastIndex = event.index();
       if (isShown(event.text())) {
         terminal.print(
-            "  " + TIME_FORMAT.format(Instant.ofEpochMilli(event.time())) + "  " + event.text());
+            "  " + TIME_FORMAT.format(event.time()) + "  " + event.text());
       }
     }
 

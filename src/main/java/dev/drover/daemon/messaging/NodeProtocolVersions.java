@@ -69,10 +69,6 @@ public final class NodeProtocolVersions {
     return versions.getOrDefault(node, capability.version()) < capability.version();
   }
 
-  /** Returns those of some nodes that may lack a capability. */
-  public List<String> nodesBefore(Capability capability, List<String> nodes) {
-    return nodes.stream().filter(node -> !isUnderstoodBy(node, capability)).toList();
-  }
 
   /**
    * Returns why a change is refused, if a member is too old. That member still takes part in the

@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.protocol.ForecastSummary;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -55,7 +56,7 @@ class ConfigurationChangeTest {
       return hasUnknownPreview
           ? CommandResponse.ok("a text")
           : new ChangePreview(
-                  true, removed.isEmpty() ? disturbed : disturbedWithoutOverrides, List.of())
+                  true, removed.isEmpty() ? disturbed : disturbedWithoutOverrides, List.of(), List.of(), new ForecastSummary(List.of(), null, null))
               .toResponse("a text");
     }
 
@@ -118,7 +119,7 @@ class ConfigurationChangeTest {
     Result unsafe = setName(new Mode(false, true, true));
     assertEquals(1, unsafe.exitCode());
     assertEquals(
-        "nothing was changed, because `web` would stop or move\nhint: omit `--safe` to accept that",
+        "nothing was changed, because `web` would stop or move\nhint: omit `--safe` to accept that, or use `--no-outage` instead to refuse only an outage",
         unsafe.message());
     assertEquals(before, store.text);
   }
@@ -158,7 +159,7 @@ class ConfigurationChangeTest {
         new ConfigurationChange(store, new Mode(false, true, true))
             .run(document -> document.replaceOverride(Kind.CLUSTER_OPTION, "", "batch-limit"));
     assertEquals(
-        "nothing was changed, because `web` would stop or move\nhint: omit `--safe` to accept that",
+        "nothing was changed, because `web` would stop or move\nhint: omit `--safe` to accept that, or use `--no-outage` instead to refuse only an outage",
         result.message());
     assertEquals(List.of(), store.removedOverrides);
   }

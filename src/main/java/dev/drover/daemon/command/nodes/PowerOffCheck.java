@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /**
  * Rejects the confirmation that a node is off while its machine answers. Each member that gets the
- * command checks that, because the leader may have other links or an older release. On the event
+ * command checks that, because the leader may have other links. On the event
  * loop only.
  */
 public final class PowerOffCheck {
