@@ -29,9 +29,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Keeps the configuration of a running cluster. 
- */
+/** Keeps the configuration of a running cluster. */
 public final class ClusterStore implements ConfigurationStore {
 
   private final SiteConfiguration site;

@@ -1,6 +1,5 @@
 package dev.drover.cli;
 
-import picocli.CommandLine.Model.OptionSpec;
 import static dev.drover.format.SpellingSuggestion.hintLine;
 
 import dev.drover.change.edit.InvalidWordsException;
@@ -22,6 +21,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -121,9 +121,7 @@ final class ErrorReporter implements IExecutionExceptionHandler {
             .distinct()
             .sorted()
             .toList();
-    return nested.isEmpty()
-        ? hintLine(word, parent.subcommands().keySet())
-        : suggest(nested);
+    return nested.isEmpty() ? hintLine(word, parent.subcommands().keySet()) : suggest(nested);
   }
 
   private static Stream<CommandSpec> descendantsOf(CommandSpec parent) {

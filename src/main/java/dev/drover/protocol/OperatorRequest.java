@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command that an operator sends to a cluster. It travels as a verb and named texts, which
- * all supported members understand; only the records here know those names.
+ * A command that an operator sends to a cluster. It travels as a verb and named texts, which all
+ * supported members understand; only the records here know those names.
  */
 public sealed interface OperatorRequest {
   /** A request as it is sent. */

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param target the node or resource that is changed; empty for a cluster option
  * @param name the attribute or option; for {@link Kind#LOCATION}, the node
  * @param value null to remove the override; for {@link Kind#LOCATION}, a score
- * @param changedAt the time of the change, in milliseconds since 1970; null in data of an older release
+ * @param changedAt the time of the change, in milliseconds since 1970; null in data of an older
+ *     release
  * @param endsAt the time at which the leader removes the override, in milliseconds since 1970; null
  *     if it has no end. In a removal, the end of the only override that may be removed.
  * @param role the only role to which a {@link Kind#LOCATION} applies; null for all roles. Members
@@ -50,9 +51,7 @@ public record ConfigurationOverride(
     @Nullable Boolean switchover,
     @Nullable SwitchoverRecord switchoverRecord,
     @Nullable RestartRecord restartRecord) {
-  /**
-   * Begins the name of a node attribute or resource option that sets a capacity. 
-   */
+  /** Begins the name of a node attribute or resource option that sets a capacity. */
   public static final String UTILIZATION_PREFIX = "#utilization-";
 
   private static final int MAX_LENGTH = 200;

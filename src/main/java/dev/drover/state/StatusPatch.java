@@ -23,8 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param quorate whether the cluster has quorum after the change
  * @param nodes the changed nodes
  * @param tickets all tickets after the change
- * @param notifications null if no round is left. An entry in data of an older release lacks it, and so ends the rounds
- * @param memory null if the memory is empty. An entry in data of an older release lacks it too, and so erases a memory that was not kept up to date
+ * @param notifications null if no round is left. An entry in data of an older release lacks it, and
+ *     so ends the rounds
+ * @param memory null if the memory is empty. An entry in data of an older release lacks it too, and
+ *     so erases a memory that was not kept up to date
  * @param removedNodes the nodes whose status is deleted; null if there are none
  */
 public record StatusPatch(

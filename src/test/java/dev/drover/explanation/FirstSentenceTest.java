@@ -105,7 +105,6 @@ class FirstSentenceTest {
                                         .isEqualTo(expected.group(2)))));
   }
 
-
   @Test
   void adviceForDependentLetsAnInstanceBePromoted() {
     assertThat(explanationOf("no-promotion-score").explain("vip").orElseThrow().changes())

@@ -1,7 +1,7 @@
 package dev.drover.cli.console;
 
-import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.model.DurationFormat;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
 import dev.drover.protocol.OperatorRequest.ShowStatus;

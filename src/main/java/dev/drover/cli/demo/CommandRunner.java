@@ -1,8 +1,8 @@
 package dev.drover.cli.demo;
 
-import java.time.Instant;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Instant;
 import java.util.List;
 
 /** Port: runs {@code drover} commands against the demo cluster. */

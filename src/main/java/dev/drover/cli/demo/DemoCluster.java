@@ -13,7 +13,6 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -248,8 +247,7 @@ public final class DemoCluster implements AutoCloseable {
     private void printEvent(CommandRunner.Event event) {
       lastIndex = event.index();
       if (isShown(event.text())) {
-        terminal.print(
-            "  " + TIME_FORMAT.format(event.time()) + "  " + event.text());
+        terminal.print("  " + TIME_FORMAT.format(event.time()) + "  " + event.text());
       }
     }
 

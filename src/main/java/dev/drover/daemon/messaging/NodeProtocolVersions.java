@@ -69,7 +69,6 @@ public final class NodeProtocolVersions {
     return versions.getOrDefault(node, capability.version()) < capability.version();
   }
 
-
   /**
    * Returns why a change is refused, if a member is too old. That member still takes part in the
    * cluster, because it would be fenced otherwise.

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ServiceState(
     UnitStatus status, Map<String, Variant<?>> properties, List<UnitProcess> processes) {
-  static final Pattern CONTAINER_ENGINE =
+  private static final Pattern CONTAINER_ENGINE =
       Pattern.compile("(^|[ /])(docker|podman|nerdctl)(-compose)?( |$)");
 
   /** The values of {@code ExecMainCode} for a process that has not ended, and for an exit. */

@@ -94,14 +94,6 @@ final class ObstacleWording {
         + wording.say(Phrases.of(ban.effect()), ban.node());
   }
 
-  String of(OwnRule rule) {
-    return ownRule(rule, rule.effect());
-  }
-
-  String of(LocationBan ban) {
-    return locationBan(ban, ban.id());
-  }
-
   String of(Contradiction conflict) {
     return (conflict.isBan() ? "%s bans `%s` from `%s`" : "%s pins `%s` to `%s`")
         .formatted(
@@ -183,6 +175,34 @@ final class ObstacleWording {
         : clause;
   }
 
+  String of(OwnRule rule) {
+    Long until = rule.until();
+    Reason event = rule.event();
+    String text =
+        wording.of(Topic.RULE.of(rule.rule()))
+            + " "
+            + wording.say(Phrases.of(rule.effect()), rule.node())
+            + (until == null ? "" : " until " + wording.date(until));
+    return Wording.note(text, wording.is(Length.SHORTEST) ? "" : rule.note())
+        + (event == null || wording.is(Length.SHORTER) ? "" : ", because " + wording.of(event));
+  }
+
+  String of(LocationBan ban) {
+    String id = ban.id();
+    if (SwitchoverConstraint.RETURN.matches(id)) {
+      return "a failed switchover " + wording.say(Phrases.of(ban.effect()), ban.node());
+    }
+    if (SwitchoverConstraint.RESTART.matches(id)) {
+      return "a restart in progress " + wording.say(Phrases.of(ban.effect()), ban.node());
+    }
+    if (LocationConstraint.isMadeByCommand(id) && ban.effect() == Effect.BANS) {
+      return wording.say("it is banned from %s by a command", ban.node());
+    }
+    return (LocationConstraint.isMadeByCommand(id) ? "a command" : constraint(id))
+        + " "
+        + wording.say(Phrases.of(ban.effect()), ban.node());
+  }
+
   String of(MemberBanned ban) {
     return wording.say(
         "%2$s cannot run on %1$s, because %3$s",
@@ -208,7 +228,7 @@ final class ObstacleWording {
     return Phrases.of(other.progress()).formatted(action(other));
   }
 
-  String shortage(Shortage shortage) {
+  private String shortage(Shortage shortage) {
     return shortage.missing().keySet().equals(Set.of(NodeCapacity.SERVICES))
         ? wording.say("%s {has|have} insufficient capacity (service limit)", shortage.node())
         : wording.say(
@@ -237,33 +257,6 @@ final class ObstacleWording {
         .isPresent();
   }
 
-  String ownRule(OwnRule rule, Effect effect) {
-    Long until = rule.until();
-    Reason event = rule.event();
-    String text =
-        wording.of(Topic.RULE.of(rule.rule()))
-            + " "
-            + wording.say(Phrases.of(effect), rule.node())
-            + (until == null ? "" : " until " + wording.date(until));
-    return Wording.note(text, wording.is(Length.SHORTEST) ? "" : rule.note())
-        + (event == null || wording.is(Length.SHORTER) ? "" : ", because " + wording.of(event));
-  }
-
-  String locationBan(LocationBan ban, String id) {
-    if (SwitchoverConstraint.RETURN.matches(id)) {
-      return "a failed switchover " + wording.say(Phrases.of(ban.effect()), ban.node());
-    }
-    if (SwitchoverConstraint.RESTART.matches(id)) {
-      return "a restart in progress " + wording.say(Phrases.of(ban.effect()), ban.node());
-    }
-    if (LocationConstraint.isMadeByCommand(id) && ban.effect() == Effect.BANS) {
-      return wording.say("it is banned from %s by a command", ban.node());
-    }
-    return (LocationConstraint.isMadeByCommand(id) ? "a command" : constraint(id))
-        + " "
-        + wording.say(Phrases.of(ban.effect()), ban.node());
-  }
-
   static String constraint(String id) {
     return "the constraint `%s`".formatted(id);
   }
@@ -272,7 +265,7 @@ final class ObstacleWording {
     return colocated.colocation().nodeAttribute().equals(Colocation.NODE);
   }
 
-  String colocation(Colocated colocated) {
+  private String colocation(Colocated colocated) {
     Colocation colocation = colocated.colocation();
     if (colocated.otherNodes().isEmpty()) {
       return colocated.isPromoted()
@@ -292,7 +285,7 @@ final class ObstacleWording {
   }
 
   /** Words a colocation as if it compared nodes, and not their attributes. */
-  String byNode(Colocated colocated) {
+  private String byNode(Colocated colocated) {
     if (colocated.colocation().score().isNegative()) {
       return wording.of(Relation.SEPARATED.of(colocated.node(), other(colocated)));
     }

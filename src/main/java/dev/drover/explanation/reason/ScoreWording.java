@@ -105,7 +105,7 @@ final class ScoreWording {
         + (wording.is(Wording.Length.SHORT) ? "" : Phrases.of(Joint.AMONG_THE_REST) + comparison);
   }
 
-  String claim(NegativeScore negative) {
+  private String claim(NegativeScore negative) {
     return wording.say(
         negative.contest() == Contest.PROMOTION
             ? "its promotion score on %s is %s"

@@ -1,6 +1,5 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.protocol.ForecastSummary;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +11,7 @@ import dev.drover.change.ConfigurationStore;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ForecastSummary;
 import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
@@ -56,7 +56,11 @@ class ConfigurationChangeTest {
       return hasUnknownPreview
           ? CommandResponse.ok("a text")
           : new ChangePreview(
-                  true, removed.isEmpty() ? disturbed : disturbedWithoutOverrides, List.of(), List.of(), new ForecastSummary(List.of(), null, null))
+                  true,
+                  removed.isEmpty() ? disturbed : disturbedWithoutOverrides,
+                  List.of(),
+                  List.of(),
+                  new ForecastSummary(List.of(), null, null))
               .toResponse("a text");
     }
 

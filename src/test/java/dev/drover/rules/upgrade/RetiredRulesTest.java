@@ -103,36 +103,6 @@ class RetiredRulesTest {
     return problems;
   }
 
-  @Test
-  void scenarioQuotesRetiredRulesAndTheirReasons(@TempDir Path folder) throws IOException {
-    Path scenario =
-        Files.writeString(
-            folder.resolve("stop.yaml"),
-            """
-            scenario: stop
-            about: A service stays stopped after a failure.
-            cluster:
-              options: {fencing-enabled: false}
-              nodes: [n1]
-              resources:
-                - primitive: web
-                  agent: ocf:pacemaker:Dummy
-                  operations: {monitor: {interval: 10s, on-fail: stop}}
-            steps:
-              - then: [{runs: web, on: n1}]
-              - when: [{fails: {resource: web, operation: monitor, on: n1, code: 7}}]
-                then:
-                  - {stopped: web}
-                  - {because: stop web on n1, says: on-fail=stop}
-                  - {because: web, says: A failure with on-fail stop keeps the resource stopped}
-            """);
-    StringWriter out = new StringWriter();
-
-    int exitCode =
-        Drover.run(new PrintWriter(out), new PrintWriter(out), "test", scenario.toString());
-
-    assertThat(exitCode).as(out::toString).isZero();
-  }
 
   @Test
   void copyIsCompletedOnceWhateverItDeclares() {

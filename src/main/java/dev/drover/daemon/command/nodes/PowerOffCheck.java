@@ -12,8 +12,7 @@ import java.util.function.Consumer;
 
 /**
  * Rejects the confirmation that a node is off while its machine answers. Each member that gets the
- * command checks that, because the leader may have other links. On the event
- * loop only.
+ * command checks that, because the leader may have other links. On the event loop only.
  */
 public final class PowerOffCheck {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);

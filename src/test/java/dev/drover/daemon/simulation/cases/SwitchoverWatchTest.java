@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation.cases;
 
+import dev.drover.rules.source.StoredRules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.ClusterMember;
@@ -517,6 +518,18 @@ class SwitchoverWatchTest {
   @Test
   void refusedReturnDoesNotLeaveThePrimaryToOutdatedScores() throws Exception {
     start(Shipped.POSTGRESQL_PAIR);
+    String refusal =
+        """
+        import dev.drover.model.fact.*;
+
+        rule "No service returns"
+        when
+          ObservedReturn()
+        then
+          insertLogical(SwitchoverVerdict.refusal("returns are turned off"));
+        end
+        """;
+    cluster.succeed("policy-apply", StoredRules.ofFiles(Map.of("policy.yaml", "", "9-diagnose/own.drl", refusal)).entries());
     arriveWithOutdatedScores();
     long before = countPromotionsElsewhere();
     crashOnTarget();
@@ -524,7 +537,7 @@ class SwitchoverWatchTest {
     setScores("1000", "1200");
     pass(10);
 
-    assertThat(awaitEnd()).contains("does not return");
+    assertThat(awaitEnd()).contains("does not return", "returns are turned off");
     assertThat(countPromotionsElsewhere()).isEqualTo(before);
   }
 

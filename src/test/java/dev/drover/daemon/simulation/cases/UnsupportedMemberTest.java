@@ -1,9 +1,8 @@
 package dev.drover.daemon.simulation.cases;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.SimulatedMachine;
@@ -11,6 +10,7 @@ import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.OperatorRequest.BeginRestart;
 import dev.drover.protocol.OperatorRequest.Encoded;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
