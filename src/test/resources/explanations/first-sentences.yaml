@@ -14,7 +14,6 @@ steps:
 ---
 scenario: no-failback-to-preferred-node
 # why web: web runs on n2: it moved there at 2026-01-01 00:00:06Z, after n1 was fenced; it stays because of its `resource-stickiness`.
-# formerly web: web runs on n2: it moved there at 2026-01-01 00:00:06Z, after n1 was fenced at 2026-01-01 00:00:05Z, because peer is no longer part of the cluster; it stays, because its score there is the highest, 100 compared with 50 on n1, because of its `resource-stickiness` (+100 on n2), despite the constraint `home` (+50 on n1).
 # why n1: n1 runs pdu; n1 was fenced at 2026-01-01 00:00:05Z, because peer is no longer part of the cluster, and has returned.
 cluster:
   nodes: [n1, n2]
@@ -30,8 +29,6 @@ steps:
 ---
 scenario: group-stickiness-adds-up
 # why site: site runs on n1: its score there is the highest, because of its `resource-stickiness`, despite the constraint `prefer-n2`.
-# formerly site: ip runs on n1: its score there is the highest, because of its `resource-stickiness`, despite the constraint `prefer-n2`.
-# formerly site: ip runs on n1: its score there is the highest, 300 compared with 200 on n2, because of the `resource-stickiness` of fs and app (+200 on n1) and its `resource-stickiness` (+100 on n1), despite the constraint `prefer-n2` (+200 on n2).
 cluster:
   nodes: [n1, n2]
   resources:
@@ -56,7 +53,6 @@ steps:
 ---
 scenario: last-member-moves-the-group
 # why site: site runs on n2: app, which must be on the same node, cannot run on n1: its monitor on n1 failed (not running; migration-threshold=1).
-# formerly site: ip runs on n2: app, which must be on the same node, cannot run on n1: its monitor on n1 failed (not running; migration-threshold=1).
 cluster:
   nodes: [n1, n2]
   resources:
@@ -69,7 +65,6 @@ steps:
 ---
 scenario: threshold-with-three-nodes
 # why web: web runs on n2: its monitor on n1 failed (not running; migration-threshold=1), and among the other nodes its score there is the highest, because of its `resource-stickiness`.
-# formerly web: web runs on n2: its monitor on n1 failed (not running; migration-threshold=1), and among the other nodes its score on n2 is the highest, 100 compared with 0 on n3, because of its `resource-stickiness` (+100 on n2).
 cluster:
   nodes: [n1, n2, n3]
   resources:
@@ -178,7 +173,6 @@ steps:
 ---
 scenario: fencing-device-was-disabled
 # why web: web does not run yet: no fencing device can fence n1 (pdu is disabled by target-role=Stopped), which has to be fenced first.
-# formerly web: web does not run yet: no fencing device can fence n1 (pdu is disabled by target-role=Stopped), which has to be fenced first, because peer is no longer part of the cluster, and 2 attempts have failed.
 cluster:
   options: {fencing-max-attempts: 2}
   nodes: [n1, n2]
@@ -191,9 +185,7 @@ steps:
 ---
 scenario: promoted-by-agent-score
 # why db: db is promoted on n1: its promotion score there is the highest, because of the agent's `master-pg`.
-# formerly db: db is promoted on n1: its promotion score there is the highest, 20 compared with 10 on n2, because of the agent's `master-pg` (+20 on n1; +10 on n2).
 # why vip: vip runs on n1: it scores highest there together with the promoted instance of db, because of the agent's `master-pg`.
-# formerly vip: vip runs on n1: the promoted instance of db, which must be on the same node, is there, because its promotion score there is the highest, 20 compared with 10 on n2, because of the agent's `master-pg` (+20 on n1; +10 on n2).
 # why pg:1: pg:1 runs unpromoted on n2: the promoted role goes to n1 (promoted-max=1).
 cluster:
   nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
@@ -209,7 +201,6 @@ steps:
 ---
 scenario: promoted-by-constraint
 # why db: db is promoted on n2: its promotion score there is the highest, because of the constraint `main-site`, despite the agent's `master-pg`.
-# formerly db: db is promoted on n2: its promotion score there is the highest, 60 compared with 20 on n1, because of the constraint `main-site` (+50 on n2), despite the agent's `master-pg` (+10 on n2; +20 on n1).
 cluster:
   nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
   resources:
@@ -222,7 +213,6 @@ steps:
 ---
 scenario: promoted-by-stickiness-of-dependent
 # why db: db is promoted on n1: its promotion score there is the highest, because of the `resource-stickiness` of vip, despite the agent's `master-pg`.
-# formerly db: db is promoted on n1: its promotion score there is the highest, 220 compared with 30 on n2, because of the `resource-stickiness` of vip (+200 on n1), despite the agent's `master-pg` (+20 on n1; +30 on n2).
 cluster:
   nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
   resources:
@@ -238,7 +228,6 @@ steps:
 ---
 scenario: promoted-by-colocation
 # why db: db is promoted on n2: its promotion score there is the highest, because of the colocation `near-app` with app, despite the agent's `master-pg`.
-# formerly db: db is promoted on n2: its promotion score there is the highest, 60 compared with 20 on n1, because of the colocation `near-app` with app (+50 on n2), despite the agent's `master-pg` (+10 on n2; +20 on n1).
 cluster:
   nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
   resources:
@@ -253,7 +242,6 @@ steps:
 ---
 scenario: promoted-role-stays-after-standby
 # why db: db is promoted on n2: it moved there at 2026-01-01 00:00:07Z, after n1 was put into standby.
-# formerly db: db is promoted on n2: it moved there at 2026-01-01 00:00:07Z, after n1 was put into standby; it stays, because n1 has the same promotion score of 10, and n2 has the promoted role already.
 cluster:
   nodes: {n1: {attributes: {master-pg: 10}}, n2: {attributes: {master-pg: 10}}}
   resources:
@@ -291,9 +279,7 @@ steps:
 ---
 scenario: replica-is-too-far-behind
 # why db: db is not promoted: the constraint `stale` bans its promotion on n2 (lag=90, more than 5), and n1 was fenced at 2026-01-01 00:00:07Z.
-# formerly db: db is not promoted: the constraint `stale` bans its promotion on n2 (lag=90, more than 5), and n1 was fenced at 2026-01-01 00:00:07Z, because peer is no longer part of the cluster.
 # why vip: vip does not run: db is not promoted: the constraint `stale` bans its promotion on n2 (lag=90, more than 5), and n1 was fenced at 2026-01-01 00:00:07Z.
-# formerly vip: vip does not run: it needs db, which is not promoted: the constraint `stale` bans its promotion on n2 (lag=90, more than 5), and n1 was fenced at 2026-01-01 00:00:07Z, because peer is no longer part of the cluster.
 cluster:
   nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
   resources:
@@ -398,7 +384,6 @@ steps:
 ---
 scenario: third-node-has-history-of-clone
 # why db: db is promoted on n1: its promotion score there is the highest, because of the agent's `master-pg`.
-# formerly db: db is promoted on n1: its promotion score there is the highest, 20 compared with 10 on n2, because of the agent's `master-pg` (+20 on n1; +10 on n2).
 cluster:
   nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}, n3: }
   resources:
@@ -424,7 +409,6 @@ steps:
 ---
 scenario: move-waits-for-fencing
 # why web: web waits for the fencing of n1 before it moves to n2: n1 has to be fenced, but 2 attempts with pdu have failed.
-# formerly web: web waits for the fencing of n1 before it moves to n2: n1 has to be fenced, because the stop of web failed there (error occurred), but 2 attempts with pdu have failed.
 # why n1: n1 has to be fenced, because the stop of web failed there (error occurred), but 2 attempts with pdu have failed.
 cluster:
   options: {fencing-max-attempts: 2}
@@ -438,7 +422,6 @@ steps:
 ---
 scenario: device-lists-other-names
 # why web: web does not run yet: no fencing device can fence n1 (`pcmk_host_list` of pdu lists only host1 and host2), which has to be fenced first.
-# formerly web: web does not run yet: no fencing device can fence n1 (`pcmk_host_list` of pdu lists only host1 and host2), which has to be fenced first, because peer is no longer part of the cluster, and 2 attempts have failed.
 cluster:
   options: {fencing-max-attempts: 2}
   nodes: [n1, n2]
@@ -488,8 +471,6 @@ steps:
 ---
 scenario: moved-by-command
 # why web: web runs on n2: it moved there at 2026-01-01 00:00:05Z, after an operator moved it from n1; it stays because of a move by a command.
-# formerly web: web runs on n2: it moved there at 2026-01-01 00:00:05Z, after an operator moved it or a colocated resource from n1; it stays because of a move by a command.
-# formerly web: web runs on n2: its score there is the highest, INFINITY compared with 0 on n1, because of a move by a command (+INFINITY on n2).
 cluster:
   nodes: [n1, n2]
   resources:
@@ -529,7 +510,6 @@ steps:
 ---
 scenario: idle-node-is-fenced
 # why web: web runs on n1: it was there already, and n2 was fenced at 2026-01-01 00:00:04Z.
-# formerly web: web runs on n1: it has been there since 2026-01-01 00:00:02Z, and no other node is possible now: n2 was fenced at 2026-01-01 00:00:04Z, because peer is no longer part of the cluster.
 cluster:
   nodes: [n1, n2]
   resources:
@@ -600,7 +580,6 @@ steps:
 ---
 scenario: check-fails-on-all-nodes
 # why app: app runs on n2: it keeps restarting, last at 2026-01-01 00:19:47Z, because its check `up` fails on n1 and n2.
-# formerly app: app runs on n2: it moved there at 2026-01-01 00:01:48Z, after it or a colocated resource failed on n1.
 cluster:
   nodes: [n1, n2]
   defaults: {resource: {resource-stickiness: 100, migration-threshold: 2}}
@@ -703,7 +682,6 @@ steps:
 ---
 scenario: separation-outweighs-a-preference
 # why db: db runs on n2: its score there is the highest, because of its separation from web (colocation `apart`), despite the constraint `near`.
-# formerly db: db runs on n2: its score there is the highest, because of the constraint `home` for web, despite the constraint `near`.
 cluster:
   nodes: [n1, n2]
   resources:

@@ -12,7 +12,7 @@ drover_command_host: >-
 
 drover_node_options: >-
   {%- for node in groups[drover_group] | map('extract', hostvars) %}
-  --{{ node.drover_role | default('member') | quote }}
+  --{{ node.drover_role | default('member') | replace('agent', 'worker') | quote }}
   {{ node.drover_name | default(node.inventory_hostname) | quote }}={{
   [node.drover_addresses | default(node.ansible_host) | default(node.inventory_hostname)] | flatten | join(',') | quote }}
   {% endfor %}

@@ -14,6 +14,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.PackagedText;
 import dev.drover.loading.DefaultScheduler;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
+import dev.drover.protocol.TypedResults;
 import dev.drover.setup.ClusterFolder;
 import dev.drover.setup.NewClusterNodes;
 import dev.drover.transport.peer.PeerRole;
@@ -28,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -54,7 +56,7 @@ final class DemoCommand implements Callable<Integer> {
   private static final int CERTIFICATE_DAYS = 60;
 
   @Option(
-      names = {"--directory", "--folder"},
+      names = "--directory",
       paramLabel = "DIR",
       description =
           "A new directory for files, certificates and logs, which is kept on exit (default: a temporary directory, which is deleted).")
@@ -168,9 +170,11 @@ final class DemoCommand implements Callable<Integer> {
     }
 
     @Override
-    public String events(long afterIndex) throws IOException {
-      return FailedCommandException.requireSuccess(client.send(new ShowEvents(afterIndex, false)))
-          .text();
+    public List<Event> events(long afterIndex) throws IOException {
+      var response = client.send(new ShowEvents(afterIndex, true));
+      return TypedResults.eventsIn(FailedCommandException.requireSuccess(response)).stream()
+          .map(event -> new Event(event.index(), Instant.ofEpochMilli(event.time()), event.text()))
+          .toList();
     }
   }
 }

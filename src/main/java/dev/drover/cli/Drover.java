@@ -12,9 +12,7 @@ import dev.drover.cli.configuration.AlertCommand;
 import dev.drover.cli.configuration.AttributeCommand;
 import dev.drover.cli.configuration.ConfigCommand;
 import dev.drover.cli.configuration.ConstraintCommand;
-import dev.drover.cli.configuration.GroupCommand;
 import dev.drover.cli.configuration.NodeCommand;
-import dev.drover.cli.configuration.OperationCommand;
 import dev.drover.cli.configuration.PacemakerArguments;
 import dev.drover.cli.configuration.PropertyCommand;
 import dev.drover.cli.configuration.ResourceCommand;
@@ -84,12 +82,10 @@ import picocli.CommandLine.Spec;
       ExplainCommand.class,
       ExploreCommand.class,
       FenceCommand.class,
-      GroupCommand.class,
       HistoryCommand.class,
       InspectCommand.class,
       MigrateCommand.class,
       NodeCommand.class,
-      OperationCommand.class,
       PolicyCommand.class,
       PropertyCommand.class,
       QuorumCommand.class,

@@ -190,12 +190,7 @@ final class MemberParts {
             fencing,
             networkCheck,
             messaging.protocolVersions(),
-            new FencingSchedule(
-                context,
-                replicatedState,
-                membership,
-                failureDetector.restarts(),
-                messaging.protocolVersions()),
+            new FencingSchedule(context, replicatedState, membership, failureDetector.restarts()),
             member,
             peer -> member.reachabilityChanged(peer, false),
             member::fencingFailedWithoutLeader,

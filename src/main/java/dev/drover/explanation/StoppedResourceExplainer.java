@@ -188,21 +188,12 @@ final class StoppedResourceExplainer {
     return Stream.of(
             Stream.of(first),
             ofProvider,
-            findLeftRunning(primitive),
             findRule(primitive).stream(),
             explainNodes(primitive, false).filter(reason -> !isPlaced).stream(),
             context.findStart(primitive.id()).map(context.blocked::explainWaiting).stream(),
             Stream.of(context.blocked.explainDirectly(primitive, Role.STARTED))
                 .filter(reason -> isPlaced && !context.isRunningSoon(primitive)))
         .flatMap(reasons -> reasons);
-  }
-
-  /** Expectations may quote these words also for a lost member, as release 0.5.0 used them. */
-  private Stream<Reason> findLeftRunning(ResourceAssessment primitive) {
-    return primitive.activeOn().stream()
-        .flatMap(name -> context.nodeNamed(name).stream())
-        .filter(node -> node.leftRunningCondition() != RecoveryWaitCondition.NOTHING)
-        .map(node -> Topic.LEFT_RUNNING.of(node.name()));
   }
 
   /** Returns why a primitive does not run. */
@@ -370,9 +361,7 @@ final class StoppedResourceExplainer {
                         && via.link() == Link.MEMBER_BANNED
                         && via.name().equals(primitive.baseName()));
     return isCause
-        ? explainNodes(primitive, true)
-            .map(own -> StopReason.stopped(own.insteadOf(byPrimary.reason())))
-            .orElse(byPrimary)
+        ? explainNodes(primitive, true).map(StopReason::stopped).orElse(byPrimary)
         : byPrimary;
   }
 

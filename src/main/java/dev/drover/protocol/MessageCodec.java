@@ -48,10 +48,7 @@ import org.jspecify.annotations.Nullable;
  * understand each other.
  */
 public final class MessageCodec {
-  /**
-   * The version of this program. Version 0 is the first release, which does not report its version.
-   * {@link Capability} says what each later version has added.
-   */
+  /** The version of the protocol. {@link Capability} says what supported releases may lack. */
   public static final int VERSION = 8;
 
   /** The type with number 1 comes first; new types are added at the end. */
@@ -277,7 +274,7 @@ public final class MessageCodec {
 
   /**
    * Requires every field that is not {@code @Nullable}, and uses the names from {@link StoredName}.
-   * Older members omit fields that were added later.
+   * The data of an older release lacks fields that were added later.
    */
   static class RequiredFieldIntrospector extends JacksonAnnotationIntrospector {
     private static final long serialVersionUID = 1L;

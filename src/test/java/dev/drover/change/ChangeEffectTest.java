@@ -151,17 +151,6 @@ class ChangeEffectTest {
   }
 
   @Test
-  void previewOfAnOlderLeaderSufficesOnlyForSafe() {
-    ChangePreview older = new ChangePreview(true, List.of(), List.of());
-    var safe = new ConfigurationChange.Mode(false, true, true);
-    var noOutage =
-        new ConfigurationChange.Mode(
-            false, false, true, new OutageLimit(OutageLimit.Source.OPTION, Set.of()));
-    assertThat(new ForecastJudge(safe, Set.of()).judge(older, List.of())).isEmpty();
-    assertThat(new ForecastJudge(noOutage, Set.of()).judge(older, List.of())).isPresent();
-  }
-
-  @Test
   void forecastDoesNotRelyOnAPendingFencing() throws InputException {
     StepReport step = run(PAIR, "time-passes: 5s");
     ClusterState lost = LostNodeMarker.withMemberLost(step.views().get(0).state(), "b");

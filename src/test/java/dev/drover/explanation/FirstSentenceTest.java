@@ -49,7 +49,6 @@ class FirstSentenceTest {
   private static final Path SCENARIOS =
       Path.of("src/test/resources/explanations/first-sentences.yaml");
   private static final Pattern EXPECTED = Pattern.compile("(?m)^# why (\\S+): (.*)$");
-  private static final Pattern FORMER = Pattern.compile("(?m)^# formerly (\\S+): (.*)$");
   private static final Pattern NAME = Pattern.compile("(?m)^scenario: (.*)$");
 
   private static final Map<String, String> TEXTS = new LinkedHashMap<>();
@@ -104,19 +103,6 @@ class FirstSentenceTest {
                                                 .orElseThrow()
                                                 .sentence())
                                         .isEqualTo(expected.group(2)))));
-  }
-
-  @Test
-  void expectationsStillFindTheSentencesOfTheLastRelease() {
-    TEXTS.forEach(
-        (name, text) ->
-            FORMER
-                .matcher(text)
-                .results()
-                .forEach(
-                    former ->
-                        assertThat(explanationOf(name).sentencesAbout(former.group(1)))
-                            .contains(former.group(2))));
   }
 
   @Test
@@ -268,17 +254,6 @@ class FirstSentenceTest {
             "$ drover stonith confirm --it-is-off n1");
     assertThat(report(explanationOf("slow-stop-fences-node"), "n1"))
         .doesNotContain("stonith confirm");
-  }
-
-  @Test
-  void expectationsStillFindTheFormerSentences() {
-    assertThat(explanationOf("replica-is-too-far-behind").sentencesAbout("vip"))
-        .contains(
-            "vip does not run: n1 is offline, and the promoted instance of db, which must be on the same node, does not run.");
-    assertThat(explanationOf("device-lists-other-names").sentencesAbout("web"))
-        .contains("web does not run yet: n1 has to be fenced first, which has failed 2 times.");
-    assertThat(explanationOf("ping-is-lost-on-all-nodes").sentencesAbout("web"))
-        .contains("web does not run: the constraint `needs-gateway-rule` bans it from n1 and n2.");
   }
 
   @Test

@@ -7,8 +7,8 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.StartsAtBoot;
+import dev.drover.model.status.Autostarts;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -34,13 +34,13 @@ public final class SingleNodeServices {
    * @param enabled the services that each node has reported
    */
   public static List<StartsAtBoot> startedAtBoot(
-      Configuration configuration, Map<String, ? extends Collection<String>> enabled) {
+      Configuration configuration, Map<String, Autostarts> enabled) {
     List<StartsAtBoot> facts = new ArrayList<>();
     for (Map.Entry<String, String> service : find(configuration).entrySet()) {
       String command = AutostartFinder.disableCommand(service.getKey());
       new TreeMap<>(enabled)
           .entrySet().stream()
-              .filter(node -> node.getValue().contains(service.getKey()))
+              .filter(node -> node.getValue().atBoot().contains(service.getKey()))
               .forEach(
                   node -> facts.add(new StartsAtBoot(service.getValue(), node.getKey(), command)));
     }

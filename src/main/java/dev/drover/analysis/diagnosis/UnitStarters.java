@@ -1,15 +1,16 @@
 package dev.drover.analysis.diagnosis;
 
 import dev.drover.executor.UnitName;
-import dev.drover.executor.systemd.UnitStarter;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.ColocationConstraint;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.GuardedUnits;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.fact.StartedByOtherUnit;
+import dev.drover.model.status.Autostarts;
+import dev.drover.model.status.UnitStarter;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,22 +54,24 @@ public final class UnitStarters {
   /**
    * Returns the starters that matter.
    *
-   * @param answers the lines of each node's response
+   * @param answers the answer of each node
    */
-  public List<StartedByOtherUnit> find(Map<String, ? extends Collection<String>> answers) {
+  public List<StartedByOtherUnit> find(Map<String, Autostarts> answers) {
     List<StartedByOtherUnit> facts = new ArrayList<>();
     new TreeMap<>(answers)
         .forEach(
-            (node, lines) ->
-                lines.stream()
-                    .sorted()
-                    .flatMap(line -> UnitStarter.parse(line).stream())
+            (node, found) ->
+                found.starters().stream()
+                    .sorted(
+                        Comparator.comparing(UnitStarter::unit)
+                            .thenComparing(starter -> starter.relation().property())
+                            .thenComparing(UnitStarter::starter))
                     .forEach(starter -> add(node, starter, facts)));
     return facts;
   }
 
   /** Returns those that remain once the nodes have guarded the units of this configuration. */
-  public List<StartedByOtherUnit> findUnguarded(Map<String, ? extends Collection<String>> answers) {
+  public List<StartedByOtherUnit> findUnguarded(Map<String, Autostarts> answers) {
     Set<String> guarded = GuardedUnits.of(configuration).keySet();
     return find(answers).stream().filter(fact -> !guarded.contains(fact.resource())).toList();
   }

@@ -7,20 +7,13 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.AwaitsHandover;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
-import dev.drover.model.problem.ProblemText;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.signer.HandoverWait;
-import dev.drover.model.signer.KeyEndpoint;
-import dev.drover.model.signer.OtherSignerCodes;
 import dev.drover.model.signer.SignerConfig;
-import dev.drover.model.signer.ValidatorKey;
 import dev.drover.model.status.NodeState;
-import dev.drover.protocol.Capability;
 import dev.drover.rules.source.StoredRules;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.BiPredicate;
-import java.util.stream.Stream;
 
 /** Finds the signers that wait for a block, and what keeps a handover from working. */
 public final class HandoverProblems extends ProblemSearch {
@@ -29,37 +22,6 @@ public final class HandoverProblems extends ProblemSearch {
 
   public HandoverProblems(ClusterObservation observation) {
     super(observation);
-  }
-
-  /**
-   * Returns a problem for each member that would start a signer without its handover, or after it
-   * has detected another one.
-   */
-  public static List<ClusterProblem> findOlderMembers(
-      Configuration configuration, List<String> members, BiPredicate<String, Capability> isOlder) {
-    List<String> signers =
-        Stream.concat(
-                SignerConfig.in(configuration).stream().map(SignerConfig::resource),
-                OtherSignerCodes.findResources(configuration))
-            .distinct()
-            .toList();
-    if (signers.isEmpty()) {
-      return List.of();
-    }
-    Capability needed =
-        KeyEndpoint.in(configuration).isEmpty() ? Capability.HANDOVER : Capability.VALIDATOR_KEY;
-    String lack = needed == Capability.HANDOVER ? "the handover" : ValidatorKey.ADDRESS;
-    String text = "%s runs a release without %s: while it leads, %s can sign twice";
-    return members.stream()
-        .filter(member -> isOlder.test(member, needed))
-        .map(
-            member ->
-                ClusterProblem.error(
-                    ProblemId.HANDOVER_UNSUPPORTED,
-                    member,
-                    text.formatted(member, lack, ProblemText.join(signers)),
-                    RemedyKind.UPGRADE_NODE.of(member)))
-        .toList();
   }
 
   /** Returns a problem for each signer, if the stored rules are a copy from before the handover. */

@@ -15,12 +15,12 @@ import dev.drover.model.config.Secrets;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
 import dev.drover.protocol.OperatorRequest.ShowStatus;
+import dev.drover.protocol.TypedResults;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteFileReader;
 import dev.drover.transport.peer.SiteFileWriter;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -146,20 +146,11 @@ final class ReportContent {
   }
 
   private String events(CommandSession session) throws IOException {
-    return send(session, new ShowEvents(0, false))
-        .lines()
-        .filter(this::isRecent)
+    var response = FailedCommandException.requireSuccess(session.send(new ShowEvents(0, true)));
+    return TypedResults.eventsIn(response).stream()
+        .filter(event -> !Instant.ofEpochMilli(event.time()).isBefore(start))
+        .map(event -> event.index() + " " + Instant.ofEpochMilli(event.time()) + " " + event.text())
         .collect(Collectors.joining("\n", "", "\n"));
-  }
-
-  /** Returns whether an event, which begins with its index and time, is to be reported. */
-  private boolean isRecent(String event) {
-    String[] words = event.split(" ", 3);
-    try {
-      return words.length < 2 || !Instant.parse(words[1]).isBefore(start);
-    } catch (DateTimeException continuedLine) {
-      return true;
-    }
   }
 
   private static String send(CommandSession session, OperatorRequest request) throws IOException {

@@ -111,7 +111,7 @@ public final class SchedulerLoader {
             .anyMatch(
                 arg ->
                     arg.startsWith("--rules")
-                        || Set.of("--coverage", "--watch", "--steps", "--sentences").contains(arg));
+                        || Set.of("--coverage", "--watch", "--steps").contains(arg));
     if (simulates && !usesOtherRules) {
       BackgroundRules.preloadBuiltIn();
     }

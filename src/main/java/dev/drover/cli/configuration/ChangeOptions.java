@@ -16,7 +16,6 @@ import dev.drover.change.OutageLimit;
 import dev.drover.change.RollingRestart;
 import dev.drover.change.TicketChange;
 import dev.drover.change.edit.ConfigurationEdit;
-import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.OutageGuard;
 import dev.drover.cli.common.UsageException;
@@ -299,7 +298,7 @@ public final class ChangeOptions {
     try (ClusterStore store = source.openCluster(isForced)) {
       Result rolled =
           new RollingRestart(store, resource, timeout)
-              .run(mode(true), this::printProgress, this::printWarning)
+              .run(mode(true), this::printProgress)
               .orElse(null);
       return rolled == null
           ? new ResourceRestart(resource).run(store, mode(true), timeout, printer())
@@ -312,10 +311,5 @@ public final class ChangeOptions {
       spec.commandLine().getOut().println(line);
       spec.commandLine().getOut().flush();
     }
-  }
-
-  private void printWarning(String text) {
-    Diagnostics.warning(spec.commandLine().getErr(), text);
-    spec.commandLine().getErr().flush();
   }
 }

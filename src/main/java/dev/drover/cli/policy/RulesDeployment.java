@@ -25,7 +25,7 @@ final class RulesDeployment {
   private static final long ANY_INDEX = -1;
 
   @Option(
-      names = {"--skip-offline", "--skip-missing"},
+      names = "--skip-offline",
       description =
           "Continue without unreachable members. A member that cannot load the rules later reports that in `drover status`.")
   private boolean skipsMissing;

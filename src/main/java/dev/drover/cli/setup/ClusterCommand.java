@@ -92,6 +92,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
     private List<String> witnesses = List.of();
 
     @Option(
+        // The Ansible role of release 0.7.0 uses the second name.
         names = {"--worker", "--agent"},
         paramLabel = "NAME=HOST",
         description = "A worker node, which runs resources and has no vote.")
@@ -129,6 +130,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
     @Mixin private DaysOption days = new DaysOption();
 
     @Option(
+        // The Ansible role of release 0.7.0 uses the second name.
         names = {"--output-dir", "--output"},
         paramLabel = "DIR",
         description =

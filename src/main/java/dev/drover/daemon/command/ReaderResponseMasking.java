@@ -10,16 +10,19 @@ import dev.drover.protocol.OperatorRequest.ShowAttributes;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
 import dev.drover.protocol.OperatorRequest.ShowReadiness;
 import dev.drover.protocol.OperatorRequest.ShowStatus;
+import dev.drover.protocol.ReportedEvent;
+import dev.drover.protocol.ResponseData;
 import dev.drover.recording.RecordingMask;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Hides secrets from operators who may only read. The member that such an operator is connected to
- * does this, because leaders of older releases do not.
+ * does this.
  */
 public final class ReaderResponseMasking {
 
@@ -44,7 +47,8 @@ public final class ReaderResponseMasking {
       case ShowAttributes.VERB ->
           CommandResponse.of(
               response.exitCode(), maskAttributes(secrets(state).maskText(response.text())));
-      case ShowStatus.VERB, ShowReadiness.VERB, ExplainSubject.VERB, ShowEvents.VERB ->
+      case ShowEvents.VERB -> maskEvents(response, secrets(state));
+      case ShowStatus.VERB, ShowReadiness.VERB, ExplainSubject.VERB ->
           CommandResponse.of(
               response.exitCode(), JsonMasking.mask(response.text(), secrets(state)));
       default -> response; // the leader masks the configuration
@@ -53,6 +57,18 @@ public final class ReaderResponseMasking {
 
   public static Secrets secrets(ClusterState state) {
     return RecordingMask.findSecrets(state, Secrets.WITHOUT_METADATA);
+  }
+
+  private static CommandResponse maskEvents(CommandResponse response, Secrets secrets) {
+    CommandResponse masked =
+        CommandResponse.of(response.exitCode(), secrets.maskText(response.text()));
+    List<ReportedEvent> events = response.result().events();
+    if (events == null) {
+      return masked;
+    }
+    return masked.withData(
+        ResponseData.ofEvents(
+            events.stream().map(event -> event.withText(secrets.maskText(event.text()))).toList()));
   }
 
   private static String maskAttributes(String lines) {

@@ -11,6 +11,7 @@ import dev.drover.executor.SecretFiles;
 import dev.drover.executor.StartGuards;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.model.AgentId;
+import dev.drover.model.status.Autostarts;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
@@ -32,6 +33,7 @@ import dev.drover.protocol.MemberRequest.ReadMetadata;
 import dev.drover.protocol.MemberRequest.ShowUptime;
 import dev.drover.protocol.MemberRequest.TryCheck;
 import dev.drover.protocol.ResponseData;
+import dev.drover.protocol.TypedResults;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -138,19 +140,18 @@ public final class AgentQuestionHandler {
       return;
     }
     autostartFinder.queryUnits(
-        new HashSet<>(names), units -> respondWith(units, "systemd", respond));
+        new HashSet<>(names),
+        units -> respondWith(units.map(CommandResponse::ok), "systemd", respond));
   }
 
   private void findAutostarted(List<String> services, Consumer<CommandResponse> respond) {
     if (autostartFinder == null) {
-      respond.accept(CommandResponse.ok(""));
+      respond.accept(TypedResults.toResponse(Autostarts.NONE));
       return;
     }
     autostartFinder.find(
         new HashSet<>(services),
-        found ->
-            respondWith(
-                found.map(names -> String.join("\n", names)), "systemd or docker", respond));
+        found -> respondWith(found.map(TypedResults::toResponse), "systemd or docker", respond));
   }
 
   private void guardUnits(GuardUnits units, Consumer<CommandResponse> respond) {
@@ -181,9 +182,9 @@ public final class AgentQuestionHandler {
 
   /** Responds on the event loop with the answer of a program, if there is one. */
   private void respondWith(
-      Optional<String> answer, String asked, Consumer<CommandResponse> respond) {
+      Optional<CommandResponse> answer, String asked, Consumer<CommandResponse> respond) {
     CommandResponse failure = CommandResponse.unavailable("the query of " + asked + " failed");
-    loop.execute(() -> respond.accept(answer.map(CommandResponse::ok).orElse(failure)));
+    loop.execute(() -> respond.accept(answer.orElse(failure)));
   }
 
   /** Returns the call by which an agent prints its metadata. */

@@ -1,5 +1,8 @@
 package dev.drover.daemon.messaging;
 
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.MessageCodec;
@@ -66,11 +69,6 @@ public final class NodeProtocolVersions {
     return versions.getOrDefault(node, capability.version()) < capability.version();
   }
 
-  /** Returns those of some nodes that may lack a capability. */
-  public List<String> nodesBefore(Capability capability, List<String> nodes) {
-    return nodes.stream().filter(node -> !isUnderstoodBy(node, capability)).toList();
-  }
-
   /**
    * Returns why a change is refused, if a member is too old. That member still takes part in the
    * cluster, because it would be fenced otherwise.
@@ -95,7 +93,23 @@ public final class NodeProtocolVersions {
     }
   }
 
+  /** Returns an error for each of some nodes that runs an unsupported release. */
+  public List<ClusterProblem> findUnsupported(List<String> nodes) {
+    return nodes.stream()
+        .filter(this::isUnsupported)
+        .map(
+            node ->
+                ClusterProblem.error(
+                    ProblemId.NODE_UNSUPPORTED,
+                    node,
+                    describeUnsupported(node)
+                        + ". It can run a service twice, and changes are refused",
+                    RemedyKind.UPGRADE_NODE.of(node)))
+        .toList();
+  }
+
   private static String describeUnsupported(String nodes) {
-    return nodes + " runs an older release than 0.5.0, which is no longer supported";
+    return "%s runs a release before %s, which is no longer supported"
+        .formatted(nodes, Capability.OLDEST_RELEASE);
   }
 }

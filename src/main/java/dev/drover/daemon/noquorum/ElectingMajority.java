@@ -4,7 +4,6 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.membership.HealthExchange;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.messaging.Messaging;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.MemberRequest.ShowFollowedLeader;
 import dev.drover.raft.replica.RaftReplica;
@@ -108,11 +107,6 @@ public final class ElectingMajority {
     if (isPolling) {
       voters.stream()
           .filter(voter -> working.contains(voter) && !voter.equals(context.node()))
-          .filter(
-              voter ->
-                  messaging
-                      .protocolVersions()
-                      .isUnderstoodBy(voter, Capability.LEADERLESS_QUESTIONS))
           .forEach(this::ask);
       context.loop().schedule(POLL_INTERVAL, this::poll);
     }

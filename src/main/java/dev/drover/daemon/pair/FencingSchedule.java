@@ -5,9 +5,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.membership.DaemonRestarts;
 import dev.drover.daemon.membership.Membership;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.Configuration;
-import dev.drover.protocol.Capability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -36,20 +34,17 @@ public final class FencingSchedule {
   private final ReplicatedState replicatedState;
   private final Membership membership;
   private final DaemonRestarts restarts;
-  private final NodeProtocolVersions versions;
   private final Instant startedAt;
 
   public FencingSchedule(
       NodeContext context,
       ReplicatedState replicatedState,
       Membership membership,
-      DaemonRestarts restarts,
-      NodeProtocolVersions versions) {
+      DaemonRestarts restarts) {
     this.context = context;
     this.replicatedState = replicatedState;
     this.membership = membership;
     this.restarts = restarts;
-    this.versions = versions;
     this.startedAt = context.pauses().runningTime();
   }
 
@@ -62,10 +57,7 @@ public final class FencingSchedule {
     if (!latest.areUsed() && !committed.areUsed()) {
       return planned;
     }
-    // An earlier release adds no offset, so the second member's turns would shorten the lead.
-    boolean isFirst =
-        FencingTurns.isFirst(context.node(), partner)
-            || versions.hasReportedOlder(partner, Capability.FENCING_TURNS);
+    boolean isFirst = FencingTurns.isFirst(context.node(), partner);
     Duration turn = latest.waitDuringChange(committed, isFirst, planned);
     Duration round = max(latest.round(), committed.round());
     if (!membership.lossConfirmation().wasEverReachable(partner)) {

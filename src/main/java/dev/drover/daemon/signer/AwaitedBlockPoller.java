@@ -5,7 +5,6 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.model.signer.HandoverWait;
 import dev.drover.model.signer.SignerConfig;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.MemberRequest;
 import java.time.Duration;
 
@@ -38,21 +37,13 @@ public final class AwaitedBlockPoller {
     for (HandoverWait wait : leader.handoverWaits()) {
       if (wait.endedAt() != null
           && !wait.isOverdue(context.clock().instant())
-          && canAsk(wait.node())) {
+          && dependencies.membership().reachableNodes().contains(wait.node())) {
         SignerConfig.in(leader.state().configuration()).stream()
             .filter(signer -> signer.resource().equals(wait.resource()))
             .forEach(
                 signer -> send(wait.node(), new MemberRequest.ReadBlockTime(signer.attribute())));
       }
     }
-  }
-
-  private boolean canAsk(String node) {
-    return dependencies.membership().reachableNodes().contains(node)
-        && dependencies
-            .messaging()
-            .protocolVersions()
-            .isUnderstoodBy(node, Capability.EXTRA_BLOCK_READS);
   }
 
   private void send(String node, MemberRequest request) {

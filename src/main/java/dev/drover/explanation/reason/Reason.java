@@ -56,15 +56,7 @@ public sealed interface Reason {
 
   /** Returns this reason without its evidence. */
   default Reason bare() {
-    if (this instanceof Clarified clarified) {
-      return clarified.reason.bare();
-    }
     return this instanceof Cited cited ? cited.reason.bare() : this;
-  }
-
-  /** Returns this reason in place of a vaguer one, which expectations may still quote. */
-  default Reason insteadOf(Reason former) {
-    return new Clarified(this, former);
   }
 
   /** Adds the conclusions of rules that this reason is based on. */
@@ -918,19 +910,6 @@ public sealed interface Reason {
     @Override
     public String clause(Wording wording) {
       return wording.events().of(this);
-    }
-  }
-
-  /** A reason that names the cause better than the one of release 0.6.0. */
-  record Clarified(Reason reason, Reason former) implements Derived {
-    @Override
-    public String clause(Wording wording) {
-      return wording.of(reason);
-    }
-
-    @Override
-    public Optional<String> decider(Wording wording) {
-      return wording.decider(wording.former() == null ? reason : former);
     }
   }
 

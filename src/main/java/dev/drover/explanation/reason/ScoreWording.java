@@ -61,7 +61,7 @@ final class ScoreWording {
             .filter(part -> part.score().isNegative())
             .map(
                 part ->
-                    separationOf(part)
+                    Optional.ofNullable(part.separation())
                         .map(Phrases::of)
                         .orElseGet(() -> describe(part, score.unit(), List.of())))
             .distinct()
@@ -105,7 +105,7 @@ final class ScoreWording {
         + (wording.is(Wording.Length.SHORT) ? "" : Phrases.of(Joint.AMONG_THE_REST) + comparison);
   }
 
-  String claim(NegativeScore negative) {
+  private String claim(NegativeScore negative) {
     return wording.say(
         negative.contest() == Contest.PROMOTION
             ? "its promotion score on %s is %s"
@@ -136,10 +136,7 @@ final class ScoreWording {
     List<Factor> against =
         Stream.ofNullable(scores.against())
             .flatMap(factor -> withSeparation(factor, scores))
-            .filter(
-                factor ->
-                    wording.isBeforeRelease05()
-                        || decisive.stream().noneMatch(factor::hasSameSource))
+            .filter(factor -> decisive.stream().noneMatch(factor::hasSameSource))
             .toList();
     return ", because of "
         + list(decisive, unit)
@@ -158,11 +155,11 @@ final class ScoreWording {
    * Replaces a reversed score of a dependent with the colocation that keeps the two apart. Only a
    * user's rule is named too.
    */
-  private Stream<Factor> withSeparation(Factor factor, Outscored scores) {
+  private static Stream<Factor> withSeparation(Factor factor, Outscored scores) {
     Factor separation =
         scores
             .partsOf(factor)
-            .flatMap(part -> separationOf(part).stream())
+            .flatMap(part -> Stream.ofNullable(part.separation()))
             .findFirst()
             .orElse(null);
     if (separation == null) {
@@ -171,11 +168,6 @@ final class ScoreWording {
     return factor.origin() == Origin.OWN_RULE
         ? Stream.of(factor, separation)
         : Stream.of(separation);
-  }
-
-  /** Earlier releases did not name this colocation. */
-  private Optional<Factor> separationOf(Part part) {
-    return Optional.ofNullable(part.separation()).filter(found -> !wording.isBeforeRelease05());
   }
 
   /** Lists factors. The members of a group count as one, and so does the stickiness of all. */

@@ -1,6 +1,5 @@
 package dev.drover.format.yaml;
 
-import dev.drover.format.InputException;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
@@ -8,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Handles the former names of cluster options in a cluster file, such as {@code stonith-enabled}.
@@ -21,21 +19,6 @@ public final class FormerOptionNames {
     return List.of(scopes).contains(OptionScope.CLUSTER)
         ? OptionCatalogue.load().findByFormerName(name, OptionScope.CLUSTER)
         : Optional.empty();
-  }
-
-  /** Returns a former name that the options of a cluster file use. */
-  public static Optional<String> findIn(String text, String source) throws InputException {
-    YamlNode.Mapping file =
-        YamlNodes.asMap(YamlTreeReader.parse(text, new ProblemCollector(source)));
-    YamlNode options = YamlNodes.get(file, "options");
-    Stream<YamlNode.Mapping> sets =
-        options instanceof YamlNode.Mapping values
-            ? Stream.of(values)
-            : YamlNodes.mapItems(options).stream()
-                .map(set -> YamlNodes.asMap(YamlNodes.get(set, "values")));
-    return sets.flatMap(set -> set.entries().keySet().stream())
-        .filter(name -> find(name, OptionScope.CLUSTER).isPresent())
-        .findFirst();
   }
 
   /** Returns changes of cluster options that also remove these options under their former names. */

@@ -22,8 +22,11 @@ import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.AgentId;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.status.Autostarts;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.UnitStarter;
+import dev.drover.model.status.UnitStarter.Relation;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.protocol.LeaderToken;
@@ -79,7 +82,7 @@ class ClusterProblemFinderTest {
   private final List<FencingReportEntry> fencing = new ArrayList<>();
   private final Map<String, OtherNode> others = new HashMap<>();
   private final Map<String, NodeCondition> conditions = new HashMap<>();
-  private final Map<String, Set<String>> autostartedServices = new HashMap<>();
+  private final Map<String, Autostarts> autostartedServices = new HashMap<>();
   private String rulesProblem;
 
   @BeforeAll
@@ -591,12 +594,18 @@ class ClusterProblemFinderTest {
         """);
     autostartedServices.put(
         "a",
-        Set.of(
-            "validator.service RequiredBy proxy.service",
-            "validator.service WantedBy relay.service",
-            "docker.service TriggeredBy docker.socket"));
+        new Autostarts(
+            List.of(),
+            List.of(
+                new UnitStarter("validator.service", Relation.REQUIRES, "proxy.service"),
+                new UnitStarter("validator.service", Relation.WANTS, "relay.service"),
+                new UnitStarter("docker.service", Relation.TRIGGERS, "docker.socket"))));
     assertProblems();
-    autostartedServices.put("b", Set.of("validator.service WantedBy exporter.service"));
+    autostartedServices.put(
+        "b",
+        new Autostarts(
+            List.of(),
+            List.of(new UnitStarter("validator.service", Relation.WANTS, "exporter.service"))));
     assertProblems(
         "WARNING Peer: exporter.service (Wants=) can start Peer on b, even while it runs on another node. $ drover resource meta Peer x-drover-refuse-foreign-starts=true");
   }
@@ -623,12 +632,14 @@ class ClusterProblemFinderTest {
             agent: stonith:fence_acme
             parameters: {pcmk_host_list: "a,b"}
         """);
-    autostartedServices.put("a", Set.of("chrony.service"));
-    autostartedServices.put("b", Set.of("chrony.service", "validator.service"));
+    autostartedServices.put("a", new Autostarts(List.of("chrony.service"), List.of()));
+    autostartedServices.put(
+        "b", new Autostarts(List.of("chrony.service", "validator.service"), List.of()));
     assertProblems(
         "ERROR b: b starts Peer at boot, even while it runs on another node. $ ssh b systemctl disable validator");
-    autostartedServices.put("a", Set.of("haproxy.service", "removed.service"));
-    autostartedServices.put("b", Set.of("signer.service", "shop"));
+    autostartedServices.put(
+        "a", new Autostarts(List.of("haproxy.service", "removed.service"), List.of()));
+    autostartedServices.put("b", new Autostarts(List.of("signer.service", "shop"), List.of()));
     assertProblems(
         "ERROR a: a starts proxy at boot, even while it runs on another node. $ ssh a systemctl disable haproxy",
         "ERROR b: b starts shop at boot, even while it runs on another node. $ ssh b 'docker update --restart=no $(docker ps --all --quiet --filter label=com.docker.compose.project=shop)'",

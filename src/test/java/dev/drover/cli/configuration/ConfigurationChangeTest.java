@@ -11,6 +11,7 @@ import dev.drover.change.ConfigurationStore;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ForecastSummary;
 import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
@@ -55,7 +56,11 @@ class ConfigurationChangeTest {
       return hasUnknownPreview
           ? CommandResponse.ok("a text")
           : new ChangePreview(
-                  true, removed.isEmpty() ? disturbed : disturbedWithoutOverrides, List.of())
+                  true,
+                  removed.isEmpty() ? disturbed : disturbedWithoutOverrides,
+                  List.of(),
+                  List.of(),
+                  new ForecastSummary(List.of(), null, null))
               .toResponse("a text");
     }
 
@@ -118,7 +123,7 @@ class ConfigurationChangeTest {
     Result unsafe = setName(new Mode(false, true, true));
     assertEquals(1, unsafe.exitCode());
     assertEquals(
-        "nothing was changed, because `web` would stop or move\nhint: omit `--safe` to accept that",
+        "nothing was changed, because `web` would stop or move\nhint: omit `--safe` to accept that, or use `--no-outage` instead to refuse only an outage",
         unsafe.message());
     assertEquals(before, store.text);
   }
@@ -158,7 +163,7 @@ class ConfigurationChangeTest {
         new ConfigurationChange(store, new Mode(false, true, true))
             .run(document -> document.replaceOverride(Kind.CLUSTER_OPTION, "", "batch-limit"));
     assertEquals(
-        "nothing was changed, because `web` would stop or move\nhint: omit `--safe` to accept that",
+        "nothing was changed, because `web` would stop or move\nhint: omit `--safe` to accept that, or use `--no-outage` instead to refuse only an outage",
         result.message());
     assertEquals(List.of(), store.removedOverrides);
   }

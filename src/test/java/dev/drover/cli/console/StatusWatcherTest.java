@@ -2,10 +2,14 @@ package dev.drover.cli.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
+import dev.drover.protocol.ReportedEvent;
+import dev.drover.protocol.ResponseData;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
@@ -18,18 +22,20 @@ class StatusWatcherTest implements StatusWatcher.Cluster {
   private final StatusWatcher watcher = new StatusWatcher(this, () -> now, Runnable::run);
 
   @Override
-  public String query(OperatorRequest request, Duration timeout) throws TimeoutException {
+  public CommandResponse send(OperatorRequest request, Duration timeout) throws TimeoutException {
     if (request instanceof ShowEvents events) {
-      return events.afterIndex() < lastEvent
-          ? lastEvent + " " + now + " web on n1: stop requested"
-          : "";
+      var event =
+          new ReportedEvent(lastEvent, now.toEpochMilli(), false, "web on n1: stop requested", "");
+      return CommandResponse.ok("")
+          .withData(
+              ResponseData.ofEvents(events.afterIndex() < lastEvent ? List.of(event) : List.of()));
     }
     if (statusTime.compareTo(timeout) > 0) {
       now = now.plus(timeout);
       throw new TimeoutException();
     }
     now = now.plus(statusTime);
-    return "status " + ++statusCount;
+    return CommandResponse.ok("status " + ++statusCount);
   }
 
   @Override

@@ -261,7 +261,7 @@ class ClusterCommandTest extends ClusterCommandTestBase {
             member,
             "--witness",
             "carol=c",
-            "--output",
+            "--output-dir",
             temp.resolve("shop").toString());
     assertEquals(64, code, this::allOutput);
     assertTrue(err.toString().startsWith("error: " + message), allOutput());

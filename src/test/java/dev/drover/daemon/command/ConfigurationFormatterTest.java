@@ -8,7 +8,6 @@ import dev.drover.format.InputException;
 import dev.drover.format.cib.CibReader;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
-import dev.drover.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.state.ClusterStateMachine;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
@@ -46,7 +45,7 @@ class ConfigurationFormatterTest {
   private String format(String name, String text, ConfigurationOverride... configurationOverrides) {
     stateMachine.apply(1, new LogEntry.ConfigurationChange(-1, name, text, "ann", 0, null));
     stateMachine.apply(2, new LogEntry.OverrideChange(List.of(configurationOverrides), "ann", 0));
-    return ConfigurationCommandHandler.format(stateMachine.snapshot(), new ShowConfiguration(true));
+    return ConfigurationCommandHandler.format(stateMachine.snapshot());
   }
 
   @Test

@@ -5,20 +5,26 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ReportedEvent;
+import dev.drover.protocol.ResponseData;
 import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReaderResponseMaskingTest {
   private static String shown(OperatorRole role, String command, String text) {
+    return mask(role, command, CommandResponse.ok(text)).text();
+  }
+
+  private static CommandResponse mask(OperatorRole role, String command, CommandResponse response) {
     PeerIdentity sender = new PeerIdentity("ring", role.certificateRole(), "ann");
     return ReaderResponseMasking.mask(
-            sender,
-            command,
-            CommandResponse.ok(text),
-            new ClusterState(Configuration.EMPTY, ClusterStateSnapshot.empty().status()))
-        .text();
+        sender,
+        command,
+        response,
+        new ClusterState(Configuration.EMPTY, ClusterStateSnapshot.empty().status()));
   }
 
   @Test
@@ -41,6 +47,17 @@ class ReaderResponseMaskingTest {
     assertEquals(
         "  * `db_password` of a is `***`",
         shown(OperatorRole.READ, "status", "  * `db_password` of a is `geheim`"));
+  }
+
+  @Test
+  void readersSeeNoSecretsInTheDataOfEvents() {
+    var event = new ReportedEvent(7, 0, false, "attribute `api_token` of a is `geheim`", "");
+    CommandResponse response =
+        CommandResponse.ok("").withData(ResponseData.ofEvents(List.of(event)));
+
+    assertEquals(
+        List.of(event.withText("attribute `api_token` of a is `***`")),
+        mask(OperatorRole.READ, "events", response).result().events());
   }
 
   @Test

@@ -6,7 +6,6 @@ import dev.drover.cli.Drover;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.levels.TestLevel;
 import dev.drover.rules.RuleEngine;
-import dev.drover.rules.compiler.FormerNameFormatter;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.EarlierCopy;
 import dev.drover.rules.source.Policy;
@@ -104,36 +103,6 @@ class RetiredRulesTest {
     return problems;
   }
 
-  @Test
-  void scenarioQuotesRetiredRulesAndTheirReasons(@TempDir Path folder) throws IOException {
-    Path scenario =
-        Files.writeString(
-            folder.resolve("stop.yaml"),
-            """
-            scenario: stop
-            about: A service stays stopped after a failure.
-            cluster:
-              options: {fencing-enabled: false}
-              nodes: [n1]
-              resources:
-                - primitive: web
-                  agent: ocf:pacemaker:Dummy
-                  operations: {monitor: {interval: 10s, on-fail: stop}}
-            steps:
-              - then: [{runs: web, on: n1}]
-              - when: [{fails: {resource: web, operation: monitor, on: n1, code: 7}}]
-                then:
-                  - {stopped: web}
-                  - {because: stop web on n1, says: on-fail=stop}
-                  - {because: web, says: A failure with on-fail stop keeps the resource stopped}
-            """);
-    StringWriter out = new StringWriter();
-
-    int exitCode =
-        Drover.run(new PrintWriter(out), new PrintWriter(out), "test", scenario.toString());
-
-    assertThat(exitCode).as(out::toString).isZero();
-  }
 
   @Test
   void copyIsCompletedOnceWhateverItDeclares() {
@@ -207,12 +176,6 @@ class RetiredRulesTest {
             .ruleFiles();
 
     assertThat(names(policyThatDisables(RETIRED).extend(recorded, problem -> {}))).isEmpty();
-  }
-
-  @Test
-  void reasonAlsoQuotesTheRetiredRule() {
-    assertThat(new FormerNameFormatter().inAllForms("OwnTaskOrder[firstTask=stop]: " + SUCCESSOR))
-        .anyMatch(reason -> reason.endsWith(": " + RETIRED));
   }
 
   private static Policy policyThatDisables(String rule) {

@@ -120,10 +120,10 @@ class FeatureReaderTest {
   }
 
   @Test
-  void acceptsWhatTheFirstReleaseAccepted() throws IOException, InputException {
+  void acceptsADocumentMarkerAndAllResources() throws IOException, InputException {
     String cluster = "Given the cluster\n\"\"\"\n# mine\n\n---\nnodes: [a]\n\"\"\"\n";
     assertEquals(1, read("Feature: f\n  Scenario: s\n" + cluster + "When 1 minute passes").size());
-    assertEquals(1, read(HEAD + "When \"all\" dies without notice").size());
+    assertEquals(1, read(HEAD + "When \"all\" dies").size());
   }
 
   @Test

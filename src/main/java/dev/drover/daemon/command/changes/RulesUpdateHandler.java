@@ -19,7 +19,6 @@ import dev.drover.protocol.MemberRequest;
 import dev.drover.protocol.MemberRequest.CompileRules;
 import dev.drover.protocol.MemberRequest.CompileStoredRules;
 import dev.drover.protocol.OperatorRequest.ApplyRules;
-import dev.drover.protocol.OperatorRequest.CheckPolicySupport;
 import dev.drover.protocol.OperatorRequest.CheckStoredRules;
 import dev.drover.protocol.OperatorRequest.PreviewRules;
 import dev.drover.protocol.OperatorRequest.RestoreRules;
@@ -96,11 +95,6 @@ public final class RulesUpdateHandler {
           };
         },
         problem -> request.respond(CommandResponse.invalid(problem)));
-  }
-
-  /** Answers clients of earlier releases, which ask this before they send a policy. */
-  public void checkPolicySupport(CheckPolicySupport command, LeaderCommandContext request) {
-    request.respond(rejectIfMemberIsTooOld().orElse(CommandResponse.ok("")));
   }
 
   private Optional<CommandResponse> rejectIfMemberIsTooOld() {

@@ -19,7 +19,6 @@ import dev.drover.daemon.readiness.LiveClusterReader;
 import dev.drover.model.config.ClientEndpoint;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.protocol.OperatorRequest.ShowSwitchover;
@@ -76,7 +75,7 @@ public final class SwitchoverHandler {
           } else if (verdict instanceof Accepted accepted) {
             askEndpoints(
                 command,
-                warnIfNoReturn(accepted),
+                accepted,
                 request,
                 asked ->
                     whenChainAdvances(
@@ -110,16 +109,6 @@ public final class SwitchoverHandler {
           "the simulation took longer than %d s%nhint: try again, or use `drover resource move`"
               .formatted(ReadinessHandler.TIME_LIMIT.toSeconds()));
     }
-  }
-
-  private Accepted warnIfNoReturn(Accepted accepted) {
-    List<String> older =
-        stored.versions().nodesBefore(Capability.SWITCHOVER_RETURN, context.site().memberNames());
-    return older.isEmpty() || accepted.overrides().isEmpty()
-        ? accepted
-        : accepted.withWarning(
-            "the service does not return if it fails, because %s runs an older release, or has not reported its release yet"
-                .formatted(older.get(0)));
   }
 
   /** Notes which parts answer other nodes now. Only their silence afterwards is a failure. */

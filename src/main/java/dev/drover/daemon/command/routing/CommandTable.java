@@ -17,7 +17,6 @@ import dev.drover.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.protocol.OperatorRequest.CancelNodeChange;
 import dev.drover.protocol.OperatorRequest.ChangeLocation;
 import dev.drover.protocol.OperatorRequest.ChangeNodes;
-import dev.drover.protocol.OperatorRequest.CheckPolicySupport;
 import dev.drover.protocol.OperatorRequest.CheckStoredRules;
 import dev.drover.protocol.OperatorRequest.CleanUpResource;
 import dev.drover.protocol.OperatorRequest.ConfirmConfigurationIndex;
@@ -199,7 +198,6 @@ final class CommandTable {
         CheckStoredRules.VERB, ADMINISTER, CheckStoredRules::read, all -> all.rulesUpdate::check);
     onLeader(RestoreRules.VERB, ADMINISTER, RestoreRules::read, all -> all.rulesUpdate::restore);
     onLeader(ApplyRules.VERB, ADMINISTER, ApplyRules::read, all -> all.rulesUpdate::apply);
-    onLeader(CheckPolicySupport.class, ADMINISTER, all -> all.rulesUpdate::checkPolicySupport);
     onLeader(ShowState.class, OPERATE, all -> all.exporter::show);
     onLeader(ExportState.class, ADMINISTER, all -> all.exporter::export);
     onLeader(

@@ -23,6 +23,7 @@ import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.status.Autostarts;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
@@ -103,7 +104,7 @@ public final class ClusterObserver {
   }
 
   /**
-   * Has the leader add events about failed disks, and about members without a vote or the handover.
+   * Has the leader add events about failed disks, members without a vote, and unsupported nodes.
    */
   private void reportMemberFaults() {
     ActiveLeader leader = dependencies.leadershipManager().activeLeader();
@@ -118,20 +119,20 @@ public final class ClusterObserver {
       for (String node : votes().withoutVote()) {
         faults.put(node + ": has no vote", node + ": has a vote again");
       }
-      for (ClusterProblem older : findMembersWithoutHandover(leader.clusterController().state())) {
+      for (ClusterProblem older : findUnsupportedNodes()) {
         faults.put(
-            older.subject() + ": runs a release without the handover",
-            older.subject() + ": no longer endangers a handover");
+            older.subject() + ": runs an unsupported release",
+            older.subject() + ": runs a supported release again");
       }
       leader.faultsObserved(faults);
     }
   }
 
-  private List<ClusterProblem> findMembersWithoutHandover(ClusterState state) {
-    return HandoverProblems.findOlderMembers(
-        state.configuration(),
-        context.site().memberNames(),
-        dependencies.messaging().protocolVersions()::hasReportedOlder);
+  private List<ClusterProblem> findUnsupportedNodes() {
+    return dependencies
+        .messaging()
+        .protocolVersions()
+        .findUnsupported(context.site().nodeList().names());
   }
 
   /** Returns what this member knows now, whether it leads or not. */
@@ -174,7 +175,7 @@ public final class ClusterObserver {
     List<OtherNode> otherNodes = otherNodes();
     NodeHosts hosts = NodeHosts.of(context.site());
     Map<String, NodeCondition> otherConditions = conditions.others();
-    Map<String, Set<String>> autostartedServices = autostartCollector.autostartedServices();
+    Map<String, Autostarts> autostartedServices = autostartCollector.autostartedServices();
     String rulesProblem = dependencies.rules().problem();
     Map<String, String> storedRules = replicatedState.current().snapshot().rules();
     Map<String, String> rulesInUse = dependencies.rules().filesForReports();
@@ -184,7 +185,7 @@ public final class ClusterObserver {
     }
     dependencies.nodeListUpdater().describeChange().ifPresent(otherProblems::add);
     dependencies.membership().nodeTimeout().advice().ifPresent(otherProblems::add);
-    otherProblems.addAll(findMembersWithoutHandover(state));
+    otherProblems.addAll(findUnsupportedNodes());
     otherProblems.addAll(
         HandoverProblems.findMissingRules(state.configuration(), new StoredRules(storedRules)));
     otherProblems.addAll(

@@ -16,6 +16,7 @@ import dev.drover.model.config.Secrets;
 import dev.drover.model.fact.FindingText;
 import dev.drover.model.fact.MissingSecretFile;
 import dev.drover.model.fact.WithoutReach;
+import dev.drover.model.status.Autostarts;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.MemberRequest;
 import dev.drover.protocol.MemberRequest.DescribeUnits;
@@ -25,6 +26,7 @@ import dev.drover.protocol.MemberRequest.FindReadableSecrets;
 import dev.drover.protocol.MemberRequest.HasReach;
 import dev.drover.protocol.MemberRequest.NodeQuestion;
 import dev.drover.protocol.MemberRequest.ReadMetadata;
+import dev.drover.protocol.TypedResults;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.verification.Observations;
 import java.util.ArrayList;
@@ -174,8 +176,7 @@ public final class ObservationSurvey {
     }
     if (!silentNodes.isEmpty()) {
       collector.addUnchecked(
-          "the units on %s: no answer from systemd, or from a daemon of release 0.2.0"
-              .formatted(FindingText.names(silentNodes)));
+          "the units on %s: no answer from systemd".formatted(FindingText.names(silentNodes)));
     }
     return collector.collect("no node has reported metadata");
   }
@@ -193,9 +194,9 @@ public final class ObservationSurvey {
     } else if (request instanceof ReadMetadata metadata) {
       collector.addMetadata(metadata.agent(), answer.text());
     } else if (request instanceof FindAutostarted) {
-      Map<String, List<String>> lines = Map.of(node, answer.text().lines().toList());
-      SingleNodeServices.startedAtBoot(configuration, lines).forEach(collector::addFact);
-      new UnitStarters(configuration).findUnguarded(lines).forEach(collector::addFact);
+      Map<String, Autostarts> found = Map.of(node, TypedResults.autostartsIn(answer));
+      SingleNodeServices.startedAtBoot(configuration, found).forEach(collector::addFact);
+      new UnitStarters(configuration).findUnguarded(found).forEach(collector::addFact);
     } else if (request instanceof HasReach) {
       if (!Boolean.parseBoolean(answer.text())) {
         collector.addFact(new WithoutReach(node));

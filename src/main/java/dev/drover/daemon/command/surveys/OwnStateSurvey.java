@@ -3,10 +3,8 @@ package dev.drover.daemon.command.surveys;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.surveys.NodeSurvey.Question;
 import dev.drover.daemon.membership.ReachableNodes;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
-import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.MemberRequest.ShowOwnState;
@@ -42,13 +40,11 @@ public final class OwnStateSurvey {
   public void complete(ClusterState known, Consumer<ClusterState> onFinished) {
     String self = dependencies.context().node();
     ReachableNodes reachable = dependencies.membership().reachableNodes();
-    NodeProtocolVersions versions = dependencies.messaging().protocolVersions();
     boolean hasNoQuorumPolicy = dependencies.context().site().members().size() > 2;
     List<Question> questions =
         reachable.members().stream()
             .sorted()
             .filter(member -> hasNoQuorumPolicy && reachable.sendsHeartbeats(member))
-            .filter(member -> versions.isUnderstoodBy(member, Capability.LEADERLESS_QUESTIONS))
             .map(member -> new Question(member, new ShowOwnState()))
             .toList();
     new NodeSurvey(dependencies)

@@ -25,16 +25,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Shows that a command is one log entry, and has the same result with older members. */
+/** Shows that a command is one log entry. */
 @Tag(TestLevel.SWEEPS)
 class CombinedChangesTest {
-  private enum Older {
-    NONE,
-    LEADER,
-    MEMBER
-  }
 
   private final ScriptedCluster cluster = ScriptedCluster.started(3);
 
@@ -43,8 +38,8 @@ class CombinedChangesTest {
     cluster.close();
   }
 
-  private ClusterStore open(Older older) {
-    if (older == Older.MEMBER) {
+  private ClusterStore open(boolean isMemberUnknown) {
+    if (isMemberUnknown) {
       // The new daemons have never heard the release of n3, and assume a supported one.
       cluster.shutDown("n3");
       cluster.restart("n1");
@@ -56,11 +51,7 @@ class CombinedChangesTest {
         new ClusterSession() {
           @Override
           public CommandResponse send(OperatorRequest request) {
-            Map<String, String> arguments = new HashMap<>(request.encode().arguments().values());
-            if (older == Older.LEADER) {
-              arguments.keySet().removeAll(List.of("others", "removed"));
-            }
-            return cluster.send(request.encode().verb(), arguments);
+            return cluster.send(request.encode().verb(), request.encode().arguments().values());
           }
 
           @Override
@@ -81,21 +72,20 @@ class CombinedChangesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"NONE, 1, 1", "MEMBER, 1, 1", "LEADER, 2, 3"})
-  void changesTakeAsFewEntriesAsAllUnderstand(Older older, int forStandby, int forFile)
-      throws Exception {
-    ClusterStore store = open(older);
+  @ValueSource(booleans = {false, true})
+  void changeTakesOneEntry(boolean isMemberUnknown) throws Exception {
+    ClusterStore store = open(isMemberUnknown);
     NodeModeChange standby = new NodeModeChange(NodeMode.STANDBY, true, List.of("n2", "n3"));
     standby.send(store, Mode.PLAIN);
     store.read();
     assertThat(store.overrides()).hasSize(2);
-    assertThat(countEntries("`standby` of n. is `on`")).isEqualTo(forStandby);
+    assertThat(countEntries("`standby` of n. is `on`")).isOne();
 
     // As an edit, it moves the attributes into the file.
     assertThat(new ConfigurationChange(store, Mode.PLAIN).run(standby).isApplied()).isTrue();
     assertThat(store.read().text()).contains("standby");
     assertThat(store.overrides()).isEmpty();
-    assertThat(countEntries("changed the configuration|no longer overridden")).isEqualTo(forFile);
+    assertThat(countEntries("changed the configuration|no longer overridden")).isOne();
   }
 
   @Test
@@ -119,7 +109,7 @@ class CombinedChangesTest {
   @Test
   void moveHasItsEffectAndFindings() throws Exception {
     var move = new LocationChange(new LocationRequest("web", "n2", Score.INFINITY, null, null));
-    var result = move.send(open(Older.NONE), new Mode(false, false, true));
+    var result = move.send(open(false), new Mode(false, false, true));
     assertThat(result.preview().disturbed()).contains("web");
     assertThat(result.preview().warnings()).anyMatch(line -> line.contains("move-not-cleared"));
     cluster.awaitRunning("web", "n2");

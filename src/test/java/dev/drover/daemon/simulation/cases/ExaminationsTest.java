@@ -2,19 +2,15 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.SimulatedExaminations;
-import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.fact.ExaminationKind;
 import dev.drover.model.plan.ExaminationResult;
 import dev.drover.model.plan.ExaminationResult.Defect;
-import dev.drover.protocol.Capability;
-import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
@@ -303,24 +299,6 @@ class ExaminationsTest {
     cluster.simulation.powerSwitch.reportsOff = true;
     assertThat(test.get().text()).contains("reports n1 as off");
     assertThat(status()).contains("reports n1 as off");
-  }
-
-  @Test
-  void olderNodeIsAssumedToBeReady() {
-    ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
-    SimulatedMachine older = cluster.machine(cluster.awaitFollower());
-    ClusterMessage report =
-        new ClusterMessage.NodeReportMessage(
-            older.member().orElseThrow().nodeWorker().createReport(),
-            Capability.EXAMINATION.version() - 1);
-    leader.loop().execute(() -> leader.messageReceived(older.identity, null, report));
-    assertThat(statusAfter(ROUND))
-        .contains(
-            "The readiness of %s is assumed, not examined: it runs an older release"
-                .formatted(older.name));
-    String file = withWeb("checks: {config: {command: nginx -t, role: Stopped}}");
-    assertThat(cluster.send("config-apply", Map.of("name", "cluster.yaml", "text", file)).text())
-        .contains("`role: Stopped`", "older release");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation.cases;
 
+import dev.drover.rules.source.StoredRules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.ClusterMember;
@@ -11,7 +12,6 @@ import dev.drover.daemon.simulation.SimulatedServices.State;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.status.OcfExitCode;
-import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.MessageCodec;
@@ -23,7 +23,6 @@ import dev.drover.protocol.SwitchoverProgress;
 import dev.drover.protocol.SwitchoverProgress.Phase;
 import dev.drover.protocol.SwitchoverProgress.Stage;
 import dev.drover.protocol.SwitchoverReport;
-import dev.drover.raft.replica.RaftReplica;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.LogEntry;
 import java.nio.file.Files;
@@ -408,7 +407,7 @@ class SwitchoverWatchTest {
   }
 
   @Test
-  void moveThatAnOlderLeaderHasStoredIsWatched() throws Exception {
+  void moveInDataOfAnOlderReleaseIsWatched() throws Exception {
     start(Shipped.HAPROXY);
     Instant now = cluster.simulation.startTime.plus(cluster.now());
     var move =
@@ -519,49 +518,31 @@ class SwitchoverWatchTest {
   @Test
   void refusedReturnDoesNotLeaveThePrimaryToOutdatedScores() throws Exception {
     start(Shipped.POSTGRESQL_PAIR);
+    String refusal =
+        """
+        import dev.drover.model.fact.*;
+
+        rule "No service returns"
+        when
+          ObservedReturn()
+        then
+          insertLogical(SwitchoverVerdict.refusal("returns are turned off"));
+        end
+        """;
+    cluster.succeed("policy-apply", StoredRules.ofFiles(Map.of("policy.yaml", "", "9-diagnose/own.drl", refusal)).entries());
     arriveWithOutdatedScores();
     long before = countPromotionsElsewhere();
     crashOnTarget();
-    passWithAnOlderMember(18);
+    pass(18);
     setScores("1000", "1200");
-    String older = passWithAnOlderMember(10);
+    pass(10);
 
-    assertThat(awaitEnd()).contains("does not return", older + " runs an older release");
+    assertThat(awaitEnd()).contains("does not return", "returns are turned off");
     assertThat(countPromotionsElsewhere()).isEqualTo(before);
-  }
-
-  /** Returns the member that seems to run release 0.5.0 meanwhile. */
-  private String passWithAnOlderMember(int seconds) {
-    String older = cluster.awaitFollower();
-    ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
-    RaftReplica log = leader.replica();
-    var status =
-        new ClusterMessage.LogStatus(
-            older, log.epoch(), log.logIdentity().id().toString(), false, false, false, 5, true);
-
-    // The member itself keeps reporting its true version.
-    for (int step = 0; step < seconds * 100; step++) {
-      leader
-          .loop()
-          .execute(() -> leader.messageReceived(cluster.machine(older).identity, null, status));
-      cluster.runFor(Duration.ofMillis(10));
-    }
-    return older;
   }
 
   private long countPromotionsElsewhere() {
     return cluster.countCalls("promote db") - cluster.countCalls("promote db " + target);
-  }
-
-  @Test
-  void noReturnBeginsWhileAnOlderMemberCouldLead() throws Exception {
-    start(Shipped.POSTGRESQL);
-    beginWatch();
-    crashOnTarget();
-    String older = passWithAnOlderMember(15);
-
-    assertThat(awaitEnd()).contains("does not return", older + " runs an older release");
-    assertThat(hosts()).containsExactly(target);
   }
 
   /** Adds a resource to the file of HAProxy, with a colocation. */

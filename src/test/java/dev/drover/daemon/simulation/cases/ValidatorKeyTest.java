@@ -2,17 +2,13 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
-import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.SimulatedRequests;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.levels.TestLevel;
-import dev.drover.protocol.Capability;
-import dev.drover.protocol.ClusterMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -261,19 +257,5 @@ class ValidatorKeyTest {
     start(PAIR);
     assertThat(cluster.send("config-apply", forced(PAIR.text().replace(": hx", ": cx"))).text())
         .contains("expected `hx` and 40 hexadecimal digits");
-
-    ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
-    SimulatedMachine older = cluster.machine(cluster.awaitFollower());
-    cluster.succeed(
-        "config-apply", forced(PAIR.text().replace("x-drover-validator-address", "x-unused")));
-    cluster.runFor(PAUSE);
-    ClusterMessage report =
-        new ClusterMessage.NodeReportMessage(
-            older.member().orElseThrow().nodeWorker().createReport(),
-            Capability.VALIDATOR_KEY.version() - 1);
-    leader.loop().execute(() -> leader.messageReceived(older.identity, null, report));
-
-    assertThat(cluster.send("config-apply", forced(PAIR.text())).text())
-        .contains("runs an older release that would disregard it");
   }
 }
