@@ -7,6 +7,7 @@ import dev.drover.executor.process.DaemonPriority;
 import dev.drover.format.DurableFiles;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.StageNames;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.state.ClusterStateSnapshot;
@@ -139,7 +140,12 @@ public final class PlannerLoader {
       Map<String, String> files, Function<Path, TransitionPlanner> loader) {
     return files.isEmpty()
         ? loader.apply(shippedRules)
-        : DaemonPriority.computeWithout(() -> InMemoryRuleLoader.load(files, loader));
+        : DaemonPriority.computeWithout(() -> InMemoryRuleLoader.load(migrate(files), loader));
+  }
+
+  /** New rules need this too, because a command or leader of the last release may send them. */
+  private static Map<String, String> migrate(Map<String, String> files) {
+    return RuleMigration.migrate(new StoredRules(files)).rules().entries();
   }
 
   /**
