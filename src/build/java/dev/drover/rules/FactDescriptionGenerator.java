@@ -7,8 +7,6 @@ import com.github.javaparser.ast.body.EnumDeclaration;
 import com.github.javaparser.ast.body.MethodDeclaration;
 import com.github.javaparser.ast.body.Parameter;
 import com.github.javaparser.ast.body.RecordDeclaration;
-import com.github.javaparser.ast.expr.AnnotationExpr;
-import com.github.javaparser.ast.nodeTypes.NodeWithAnnotations;
 import com.github.javaparser.ast.nodeTypes.NodeWithJavadoc;
 import com.github.javaparser.ast.nodeTypes.NodeWithType;
 import com.github.javaparser.javadoc.Javadoc;
@@ -113,7 +111,6 @@ final class FactDescriptionGenerator {
             .toList();
     return new FactDescription(
         fact.getNameAsString(),
-        formerName(fact),
         text(comment.getDescription()),
         readContract(fact),
         fields,
@@ -205,13 +202,6 @@ final class FactDescriptionGenerator {
     return element.getType().asString().replaceAll("@\\w+ ", "");
   }
 
-  private static String formerName(NodeWithAnnotations<?> element) {
-    return element
-        .getAnnotationByName("FormerName")
-        .flatMap(AnnotationExpr::toSingleMemberAnnotationExpr)
-        .map(annotation -> annotation.getMemberValue().asStringLiteralExpr().asString())
-        .orElse("");
-  }
 
   private static String text(JavadocInlineTag tag) {
     String content = tag.getContent().strip();

@@ -1,5 +1,7 @@
 package dev.drover.change;
 
+import dev.drover.rules.migration.RuleMigration;
+import java.util.Optional;
 import dev.drover.format.InputException;
 import dev.drover.format.Prose;
 import dev.drover.format.yaml.ProblemCollector;
@@ -78,9 +80,11 @@ public record ClusterBackup(
 
   /** The policy in the backup of another release may name rules that no longer exist. */
   public ClusterBackup withAdaptedPolicy(Consumer<RuleProblem> onCorrection) {
-    return new StoredRules(rules)
-        .policy()
-        .map(policy -> StoredRules.of(policy.adaptTo(BuiltInRules.read(), onCorrection)).entries())
+    Optional<Policy> migrated = RuleMigration.migrate(new StoredRules(rules)).rules().policy();
+    return migrated
+        .map(policy -> policy.adaptTo(BuiltInRules.read(), onCorrection))
+        .filter(adapted -> !adapted.equals(migrated.orElseThrow()))
+        .map(adapted -> StoredRules.of(adapted).entries())
         .map(adapted -> new ClusterBackup(configuration, overrides, adapted, grantedTickets))
         .orElse(this);
   }

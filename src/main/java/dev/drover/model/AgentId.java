@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * @param provider the vendor directory, for OCF only
  * @param type the agent's own name
  */
-@FormerName("Agent")
 public record AgentId(String standard, @Nullable String provider, String type) {
   /** Reads the form that people write, such as {@code ocf:heartbeat:IPaddr2}. */
   public static AgentId parse(String text) {

@@ -1,7 +1,6 @@
 package dev.drover.model;
 
 /** What sort of resource this is. */
-@FormerName("Kind")
 public enum ResourceKind {
   PRIMITIVE,
   GROUP,

@@ -35,13 +35,11 @@ final class IncrementalCompiler {
    * The rules of a directory.
    *
    * @param factLoader finds the facts that the rules declare
-   * @param renamingNotices a message for each name of an earlier release that the rules use
    * @param compiledRules the names of the rules that had to be compiled
    */
   record Result(
       RuleModelLoader models,
       ClassLoader factLoader,
-      List<String> renamingNotices,
       List<String> compiledRules) {}
 
   /**
@@ -145,15 +143,9 @@ final class IncrementalCompiler {
     cached.forEach(this::add);
     add(compiled);
     List<ListedRule> rules = listRules();
-    // The lines in cached notices may have moved.
-    boolean hasCachedNotices =
-        cached.stream().anyMatch(entry -> !entry.renamingNotices().isEmpty());
     return new Result(
         new MixedRules(rules, packaged, factLoader),
         factLoader,
-        hasCachedNotices
-            ? RuleCompiler.findRenamingNotices(parts, edited)
-            : compiled.renamingNotices(),
         compiled.ruleNames().values().stream().flatMap(List::stream).toList());
   }
 

@@ -71,7 +71,6 @@ public final class RuleEngine {
       ClassLoader factLoader,
       @Nullable RuleCoverage coverage,
       RuleFolder folder,
-      List<String> renamingNotices,
       boolean isPackaged) {
     Network buildNetwork(Predicate<String> stages) {
       RuleModels rules = models.load(stages);
@@ -123,7 +122,12 @@ public final class RuleEngine {
    * @throws InvalidRulesException if the directory or a rule in it cannot be used
    */
   public static RuleEngine load(Path rulesDir) {
-    return load(RuleFolder.read(rulesDir));
+    return loadUnsaved(rulesDir, Map.of());
+  }
+
+  /** Like {@link #load(Path)}, with the texts that an editor has not saved yet. */
+  public static RuleEngine loadUnsaved(Path rulesDir, Map<String, String> unsaved) {
+    return RuleDirectory.load(rulesDir, unsaved, RuleEngine::load);
   }
 
   /** Like {@link #load(Path)}, for rules that were already read. */
@@ -150,12 +154,13 @@ public final class RuleEngine {
   }
 
   public static RuleEngine load(Path rulesDir, @Nullable RuleCache cache) {
-    return load(RuleFolder.read(rulesDir), cache, null);
+    return RuleDirectory.load(rulesDir, Map.of(), folder -> load(folder, cache, null));
   }
 
   /** Loads the rules of a directory, and records which of them fire. Decisions then take longer. */
   public static RuleEngine loadWithCoverage(Path rulesDir, RuleCoverage coverage) {
-    return load(RuleFolder.read(rulesDir), RuleCache.forCurrentUser(), coverage);
+    return RuleDirectory.load(
+        rulesDir, Map.of(), folder -> load(folder, RuleCache.forCurrentUser(), coverage));
   }
 
   private static RuleEngine load(
@@ -164,14 +169,14 @@ public final class RuleEngine {
     if (packaged != null && packaged.wereCompiledFrom(folder)) {
       RuleModelLoader models = stages -> RuleModels.precompiled(packaged, stages);
       return new RuleEngine(
-          new Loaded(models, RuleEngine.class.getClassLoader(), coverage, folder, List.of(), true));
+          new Loaded(models, RuleEngine.class.getClassLoader(), coverage, folder, true));
     }
     return fromCompiledRules(
         IncrementalCompiler.load(folder, Strictness.NEW_RULES, packaged, cache), folder, coverage);
   }
 
   /**
-   * Loads rules that the cluster has accepted before, perhaps with an earlier release. Problems
+   * Loads rules that the cluster has accepted before, after their migration. Problems
    * that this release would reject are only reported, if the rules still compile.
    *
    * @param warnings receives each problem that this release would reject
@@ -225,11 +230,6 @@ public final class RuleEngine {
   /** Returns whether these are the built-in rules, unchanged. */
   public boolean isPackaged() {
     return loaded.isPackaged;
-  }
-
-  /** Returns a message for each name of an earlier release that the rules still use. */
-  public List<String> renamingNotices() {
-    return loaded.renamingNotices;
   }
 
   /** Opens a session without facts. */
@@ -346,7 +346,7 @@ public final class RuleEngine {
       IncrementalCompiler.Result rules, RuleFolder folder, @Nullable RuleCoverage coverage) {
     return new RuleEngine(
         new Loaded(
-            rules.models(), rules.factLoader(), coverage, folder, rules.renamingNotices(), false));
+            rules.models(), rules.factLoader(), coverage, folder, false));
   }
 
   /**

@@ -47,7 +47,7 @@ import java.util.stream.Stream;
 
 /**
  * Turns the waits that rules conclude into bans, withheld starts and the time of the next decision.
- * No rule does this, so that waits also work in a copy of the rules of an earlier release.
+ * No rule does this, so that waits also work in a policy that disables built-in rules.
  */
 final class WaitFacts {
   /** The end of the year 9999; a later time cannot be shown as a date. */

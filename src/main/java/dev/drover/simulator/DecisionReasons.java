@@ -10,7 +10,6 @@ import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.InstanceName;
-import dev.drover.rules.compiler.FormerNameFormatter;
 import dev.drover.scheduler.explanation.reason.FormerWording;
 import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.StepReport.PartitionView;
@@ -157,8 +156,7 @@ public final class DecisionReasons {
 
   /** Returns whether a reason for the subject contains the words, in upper or lower case. */
   boolean containReason(String subject, String words) {
-    FormerNameFormatter former = new FormerNameFormatter();
-    Stream<String> reasons = reasonsFor(subject).stream().flatMap(former::inAllForms);
+    Stream<String> reasons = reasonsFor(subject).stream();
     return anyContains(reasons, words)
         || anyContains(sentencesFor(subject), words)
         || anyContains(timelineReasonsFor(subject), words);

@@ -1,19 +1,17 @@
 package dev.drover.cli.common;
 
+import dev.drover.rules.migration.RuleMigration;
 import dev.drover.daemon.rules.DecisionTimeLimit;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.format.InputException;
 import dev.drover.format.Prose;
 import dev.drover.model.plan.Decision.ExecutableDecision;
-import dev.drover.recording.RecordedRules;
 import dev.drover.recording.Recording;
 import dev.drover.recording.RecordingSource;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException;
-import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.RuleFolder;
-import dev.drover.rules.source.RuleFolder.RuleFile;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.scheduler.DecisionDetail;
 import dev.drover.scheduler.Scheduler;
@@ -23,12 +21,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides again from recordings, by the rules that have decided then. Thread-safe.
+ * Decides again from recordings, by the policy that has decided then and the built-in rules of
+ * this release. Thread-safe.
  *
  * <p>Recorded rules are code that may come from anyone. They must pass the same checks as rules for
  * {@code drover policy apply} before they run, and their decisions have a time limit.
@@ -39,7 +36,6 @@ public final class RecordingReplay {
   private final RecordingSource source;
   private final @Nullable RuleEngine otherRules;
   private final RuleFolder builtInRules = BuiltInRules.read();
-  private final String builtInVersion = new RecordedRules(builtInRules.textsByName()).version();
   private final Map<List<String>, RuleEngine> loadedRules = new HashMap<>();
 
   /** Why rules were rejected, so that they are not compiled again for each recording. */
@@ -103,29 +99,16 @@ public final class RecordingReplay {
         "use `--rules DIR` to replay the decision with other rules");
   }
 
-  /** Returns the rules of a recording in a form that has the same effect with this release. */
+  /** Returns the user's rules of a recording in the names of this release. */
   public StoredRules rulesOf(Recording recording) throws IOException, InputException {
     String ownVersion = recording.ownRules();
     StoredRules own =
         new StoredRules(
             ownVersion == null ? Map.of() : source.readRules(recording, ownVersion).files());
-    Optional<Policy> policy = own.policy();
-    if (recording.builtInRules().equals(builtInVersion) || (policy.isEmpty() && !own.isBuiltIn())) {
-      return policy
-          .map(found -> StoredRules.of(found.adaptTo(builtInRules, tolerated -> {})))
-          .orElse(own);
-    }
-    // The built-in rules of another release become a copy, which includes the policy.
-    RuleFolder former =
-        new StoredRules(source.readRules(recording, recording.builtInRules()).files()).ruleFiles();
-    Map<String, String> copy = new TreeMap<>();
-    for (RuleFile file :
-        policy.map(found -> found.extend(former, tolerated -> {})).orElse(former).files()) {
-      String stage = file.stage() + "/";
-      copy.put(
-          file.name().startsWith(stage) ? file.name() : stage + file.name().replace('/', '-'),
-          file.text());
-    }
-    return new StoredRules(copy);
+    StoredRules migrated = RuleMigration.migrate(own).rules();
+    return migrated
+        .policy()
+        .map(policy -> StoredRules.of(policy.adaptTo(builtInRules, tolerated -> {})))
+        .orElse(migrated);
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.cli.common;
 
+import dev.drover.rules.RuleDirectory;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.RuleCoverage;
@@ -68,7 +69,7 @@ public final class RuleReview {
   }
 
   private Recording startRecording(Function<List<RuleDescription>, RuleCoverage> coverage) {
-    RuleFolder rules = RuleFolder.read(folder);
+    RuleFolder rules = RuleDirectory.read(folder);
     List<RuleDescription> own = RuleCatalogue.of(rules).rulesNotIn(BuiltInRules.read());
     Recording started = new Recording(rules, own, coverage.apply(own));
     recording = started;

@@ -4,14 +4,10 @@ import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.OptionCatalogue;
-import dev.drover.format.ShellCommand;
 import dev.drover.rules.RuleClassPreloader;
 import dev.drover.rules.RuleCoverage;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.source.BuiltInRules;
-import dev.drover.rules.source.Policy;
-import dev.drover.rules.source.RuleFolder;
-import dev.drover.rules.source.SafetyRules;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.scheduler.facts.OptionDefaults;
 import java.io.PrintWriter;
@@ -20,7 +16,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -73,14 +68,9 @@ public final class SchedulerLoader {
     return new Scheduler(RuleEngine.load(rules), DefaultScheduler.optionDefaults());
   }
 
-  /**
-   * Creates a scheduler with the rules in a directory, which records what they do.
-   *
-   * @param err receives a warning if the rules use names of an earlier release
-   */
-  public static Scheduler createWithCoverage(Path rules, RuleCoverage coverage, PrintWriter err) {
+  /** Creates a scheduler with the rules in a directory, which records what they do. */
+  public static Scheduler createWithCoverage(Path rules, RuleCoverage coverage) {
     RuleEngine engine = RuleEngine.loadWithCoverage(rules, coverage);
-    renamedWords(engine, rules).ifPresent(notice -> Diagnostics.warning(err, notice));
     return new Scheduler(engine, DefaultScheduler.optionDefaults());
   }
 
@@ -95,15 +85,6 @@ public final class SchedulerLoader {
       Path rules, Duration restartTimeout, Consumer<String> warnings) {
     RuleEngine engine =
         RuleEngine.loadAccepted(rules, problem -> warnings.accept(problem.toString()));
-    renamedWords(engine, rules).ifPresent(warnings);
-    if (!engine.isPackaged() && !Policy.isAt(rules)) {
-      new SafetyRules(BuiltInRules.read())
-          .findGaps(RuleFolder.readAccepted(rules))
-          .ifPresent(
-              gaps ->
-                  warnings.accept(
-                      "the copy %s%nhint: run `drover policy upgrade`".formatted(gaps.describe())));
-    }
     return new Scheduler(engine, optionDefaults(restartTimeout));
   }
 
@@ -129,7 +110,7 @@ public final class SchedulerLoader {
    * Starts loading rules in the background.
    *
    * @param folder the directory of the rules; null for the default rules
-   * @param err receives a warning if the rules use names of an earlier release
+   * @param err receives a warning if the directory seems to lack its manifest
    * @return a supplier that waits for the scheduler, and throws if the rules are invalid
    */
   public static Supplier<Scheduler> loadInBackground(@Nullable Path folder, PrintWriter err) {
@@ -139,7 +120,6 @@ public final class SchedulerLoader {
       RuleEngine engine = waitForRules(loading);
       if (folder != null) {
         RuleWarnings.printIfManifestIsMissing(folder, err);
-        renamedWords(engine, folder).ifPresent(notice -> Diagnostics.warning(err, notice));
       }
       return new Scheduler(engine, DefaultScheduler.optionDefaults());
     };
@@ -156,15 +136,6 @@ public final class SchedulerLoader {
   static RuleEngine loadBuiltInRules() {
     FutureTask<RuleEngine> preloaded = preloadedRules;
     return preloaded == null ? RuleEngine.load(BuiltInRules.path()) : waitForRules(preloaded);
-  }
-
-  private static Optional<String> renamedWords(RuleEngine engine, Path folder) {
-    List<String> words = engine.renamingNotices();
-    return words.size() < 2
-        ? words.stream().findFirst()
-        : Optional.of(
-            "%s (and %d more)%nhint: run `drover rules check %s` to list them"
-                .formatted(words.get(0), words.size() - 1, ShellCommand.quote(folder.toString())));
   }
 
   private static FutureTask<RuleEngine> startLoading(Path rules) {

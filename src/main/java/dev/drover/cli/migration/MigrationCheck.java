@@ -6,7 +6,6 @@ import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.configuration.ClusterVerifyCommand;
 import dev.drover.executor.PacemakerToolCheck;
 import dev.drover.format.InputException;
-import dev.drover.format.Prose;
 import dev.drover.format.StatePositionFinder;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
@@ -19,7 +18,6 @@ import dev.drover.model.fact.Finding;
 import dev.drover.model.fact.MigratedAgent;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.status.ClusterState;
-import dev.drover.rules.source.Policy;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.verification.Observations;
 import dev.drover.verification.Verification;
@@ -47,11 +45,6 @@ final class MigrationCheck {
    * @param known what is known beyond the CIB, such as the voters
    */
   Verification run(PacemakerExport export, PrintWriter err, Object... known) throws InputException {
-    if (policy != null && !Policy.isAt(policy)) {
-      // The checks in a copy of earlier rules would block nothing.
-      throw new InputException(
-          policy.toString(), new Prose("no manifest"), "a policy", "run `drover policy upgrade`");
-    }
     Supplier<Scheduler> scheduler = SchedulerLoader.loadInBackground(policy, err);
     Configuration configuration =
         ConfigurationSettings.replaceSets(

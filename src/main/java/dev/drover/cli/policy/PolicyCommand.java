@@ -1,5 +1,8 @@
 package dev.drover.cli.policy;
 
+import dev.drover.rules.migration.RuleMigration;
+import dev.drover.rules.RuleDirectory;
+import dev.drover.format.ShellCommand;
 import dev.drover.change.ClusterBackup;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
@@ -76,7 +79,7 @@ public final class PolicyCommand extends CommandWithSubcommands {
     StoredRules rules = folder == null ? new StoredRules(Map.of()) : readRules(folder);
     CommandSender sender = site.createSender(output.isJson() ? err : out, err);
     boolean isSame =
-        (skipsSame || output.isJson()) && rules.entries().equals(fetchState(sender).rules());
+        (skipsSame || output.isJson()) && rules.withoutStamp().equals(fetchRules(sender));
     boolean isSkipped = isSame && skipsSame;
     int exitCode =
         isSkipped
@@ -99,9 +102,9 @@ public final class PolicyCommand extends CommandWithSubcommands {
   private StoredRules readRules(Path folder) throws IOException {
     SkippedRuleFiles.reject(folder);
     Optional<Policy> policy = Policy.read(folder);
-    return policy.isPresent()
-        ? StoredRules.of(policy.get())
-        : new StoredRules(readRuleFiles(folder));
+    return RuleDirectory.accept(
+        folder,
+        policy.isPresent() ? StoredRules.of(policy.get()) : new StoredRules(readRuleFiles(folder)));
   }
 
   @Command(
@@ -111,27 +114,37 @@ public final class PolicyCommand extends CommandWithSubcommands {
       footer = "  drover policy show")
   int show(@Mixin SiteOption site, @Mixin OutputOption output) throws IOException, InputException {
     CommandSender sender = site.createSender();
-    StoredRules rules = new StoredRules(fetchState(sender).rules());
+    StoredRules rules = fetchRules(sender);
     return sender.print(output.isJson() ? PolicySummary.toJson(rules) : PolicySummary.of(rules));
   }
 
   @Command(
       name = "export",
       description =
-          "Save the rules of a running cluster in a new directory, which `drover policy apply` accepts.",
+          "Save the rules of a running cluster in a new directory, as they were applied.",
       footer = "  drover policy export current-rules")
   int export(
       @Mixin SiteOption site,
       @Parameters(paramLabel = "DIR", description = "The directory to create.") Path folder)
       throws IOException, InputException {
     CommandSender sender = site.createSender();
-    StoredRules rules = new StoredRules(fetchState(sender).rules());
+    StoredRules rules = fetchRules(sender);
     Map<String, String> files =
         rules.isBuiltIn()
             ? Map.of(PolicyManifest.FILE_NAME, PolicyManifest.write(List.of()))
             : rules.toFiles();
     NewDirectory.create(folder, files, Map.of());
+    if (!RuleMigration.replaceFormerNames(rules).edits().isEmpty()) {
+      sender.warn(
+          "the rules have names of an earlier release, which `drover policy apply` rejects%nhint: run `drover policy upgrade %s` to update them"
+              .formatted(ShellCommand.quote(folder.toString())));
+    }
     return sender.print("Saved " + Prose.count(files.size(), "file") + " in " + folder);
+  }
+
+  /** Asks the leader for the cluster's rules, as the user wrote them. */
+  private static StoredRules fetchRules(CommandSender sender) throws IOException {
+    return new StoredRules(fetchState(sender).rules()).withoutStamp();
   }
 
   /** Asks the leader for the state that contains the cluster's rules. */

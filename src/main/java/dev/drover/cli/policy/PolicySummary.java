@@ -1,16 +1,15 @@
 package dev.drover.cli.policy;
 
+import dev.drover.rules.migration.RuleMigration;
+import dev.drover.rules.migration.MigratedRules.ConvertedCopy;
+import dev.drover.rules.migration.MigratedRules;
 import dev.drover.format.PrintableText;
 import dev.drover.format.report.JsonObjectWriter;
-import dev.drover.rules.source.BuiltInRules;
-import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest.Entry;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
-import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.StoredRules;
-import dev.drover.rules.upgrade.CopyConversion;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,29 +36,34 @@ final class PolicySummary {
     if (rules.isBuiltIn()) {
       return "The cluster uses the built-in rules.";
     }
-    Optional<Policy> policy = rules.policy();
-    if (policy.isPresent()) {
-      return "The cluster uses a policy, which extends the built-in rules:\n" + of(policy.get());
-    }
-    RuleFolder builtIn = BuiltInRules.read();
-    try {
-      CopyConversion.Result copy = CopyConversion.convert(rules.ruleFiles(), builtIn);
-      return "The cluster uses a copy of the rules of %s, which does not follow upgrades:\n%sTo convert it to a policy: drover policy upgrade"
+    MigratedRules migrated = RuleMigration.migrate(rules);
+    ConvertedCopy copy = migrated.copy();
+    if (copy != null) {
+      return "The cluster uses a copy of the rules of %s, whose edits extend the built-in rules:\n%sTo convert it to a policy: drover policy upgrade"
           .formatted(copy.origin(), of(copy.entries(), copy.added()));
-    } catch (InvalidRulesException noCopy) {
+    }
+    Optional<Policy> policy = migrated.rules().policy();
+    if (policy.isEmpty()) {
       return "The cluster uses %s in place of the built-in rules."
           .formatted(RulesCommand.describeCount(RuleCatalogue.of(rules.ruleFiles()).rules()));
     }
+    String advice =
+        migrated.edits().isEmpty()
+            ? ""
+            : "To replace its names of earlier releases: drover policy upgrade";
+    return "The cluster uses a policy, which extends the built-in rules:\n"
+        + of(policy.get())
+        + advice;
   }
 
   /** Returns a line for each rule that a policy adds, replaces or disables. */
   static String of(Policy policy) {
     List<Entry> entries = policy.manifest().entries();
-    List<String> named = entries.stream().map(Entry::currentName).toList();
+    List<String> named = entries.stream().map(Entry::rule).toList();
     return of(
         entries,
         RuleCatalogue.of(policy.ownRules()).rules().stream()
-            .filter(rule -> !named.contains(rule.currentName()))
+            .filter(rule -> !named.contains(rule.name()))
             .map(RuleDescription::name)
             .toList());
   }

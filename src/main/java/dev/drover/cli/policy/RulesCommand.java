@@ -1,5 +1,6 @@
 package dev.drover.cli.policy;
 
+import dev.drover.rules.RuleDirectory;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
@@ -16,11 +17,9 @@ import dev.drover.format.Prose;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.check.RuleCheck;
-import dev.drover.rules.source.FormerRuleNames;
 import dev.drover.rules.source.OptionReaders;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
-import dev.drover.rules.source.RetiredRules;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
@@ -81,7 +80,7 @@ public final class RulesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    RuleCatalogue catalogue = RuleCatalogue.read(folder());
+    RuleCatalogue catalogue = RuleCatalogue.of(RuleDirectory.read(folder()));
     if (stage != null && !catalogue.stages().contains(stage)) {
       throw UsageException.unknownWord(stage, "a stage", catalogue.stages());
     }
@@ -169,7 +168,7 @@ public final class RulesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-      RuleFolder folder = RuleFolder.read(parent.folder());
+      RuleFolder folder = RuleDirectory.read(parent.folder());
       RuleCatalogue catalogue = RuleCatalogue.of(folder);
       List<RuleDescription> found =
           catalogue.find(name).map(List::of).orElseGet(() -> containingName(catalogue));
@@ -204,7 +203,7 @@ public final class RulesCommand implements Callable<Integer> {
           Policy.read(parent.folder()).map(Policy::manifest).stream().toList()) {
         for (PolicyManifest.Entry entry : manifest.entries()) {
           if (entry.change() == PolicyManifest.Change.DISABLE
-              && entry.currentName().toLowerCase(Locale.ROOT).contains(part)) {
+              && entry.rule().toLowerCase(Locale.ROOT).contains(part)) {
             throw new UsageException(
                 "%s:%d disables the rule `%s`%nhint: omit `--rules` to print the built-in rule"
                     .formatted(manifest.displayPath(), entry.position().line(), entry.rule()));
@@ -214,14 +213,11 @@ public final class RulesCommand implements Callable<Integer> {
     }
 
     private List<RuleDescription> containingName(RuleCatalogue catalogue) {
-      String current = FormerRuleNames.currentName(name);
       String part = name.toLowerCase(Locale.ROOT);
       return catalogue.rules().stream()
           .filter(
               rule ->
-                  rule.name().toLowerCase(Locale.ROOT).contains(part)
-                      || rule.name().equals(current)
-                      || RetiredRules.predecessorsOf(rule.name()).contains(current))
+                  rule.name().toLowerCase(Locale.ROOT).contains(part))
           .toList();
     }
   }

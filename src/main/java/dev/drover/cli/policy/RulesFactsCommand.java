@@ -1,5 +1,6 @@
 package dev.drover.cli.policy;
 
+import dev.drover.rules.RuleDirectory;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UsageException;
 import dev.drover.rules.source.FactCatalogue;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,7 +37,7 @@ public final class RulesFactsCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "NAME",
       arity = "0..1",
-      description = "The name of the fact. Former names are accepted.")
+      description = "The name of the fact.")
   private @Nullable String name;
 
   @Option(names = "--markdown", description = "Print all facts as a Markdown page.")
@@ -51,7 +51,7 @@ public final class RulesFactsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    RuleCatalogue catalogue = RuleCatalogue.read(rules.folder());
+    RuleCatalogue catalogue = RuleCatalogue.of(RuleDirectory.read(rules.folder()));
     FactCatalogue facts = FactCatalogue.load();
     PrintWriter out = spec.commandLine().getOut();
     if (markdown) {
@@ -67,9 +67,7 @@ public final class RulesFactsCommand implements Callable<Integer> {
 
   private FactDescription find(FactCatalogue facts, String wanted) {
     List<String> names =
-        facts.facts().stream()
-            .flatMap(fact -> Stream.of(fact.name(), fact.former()))
-            .filter(each -> !each.isEmpty())
+        facts.facts().stream().map(FactDescription::name)
             .toList();
     return facts
         .find(wanted)
@@ -91,8 +89,7 @@ public final class RulesFactsCommand implements Callable<Integer> {
 
   private static void explain(
       FactDescription fact, List<ValueList> valueLists, FactUse use, PrintWriter out) {
-    String former = fact.former().isEmpty() ? "" : " (formerly " + fact.former() + ")";
-    out.println(fact.name() + former + ": " + fact.meaning());
+    out.println(fact.name() + ": " + fact.meaning());
     out.println("known from stage " + fact.contract().knownFrom());
     out.println("kind: " + FactsPage.kindOf(fact));
     out.println("fields:");

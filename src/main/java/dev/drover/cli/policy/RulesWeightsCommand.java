@@ -1,9 +1,9 @@
 package dev.drover.cli.policy;
 
+import dev.drover.rules.RuleDirectory;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.rules.compiler.RuleWeights;
 import dev.drover.rules.compiler.RuleWeights.RuleWeight;
-import dev.drover.rules.source.RuleFolder;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -29,7 +29,7 @@ final class RulesWeightsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    List<RuleWeight> weights = RuleWeights.find(RuleFolder.read(rules.folder()));
+    List<RuleWeight> weights = RuleWeights.find(RuleDirectory.read(rules.folder()));
     int scoreWidth = weights.stream().mapToInt(weight -> weight.score().length()).max().orElse(0);
     int fileWidth = weights.stream().mapToInt(weight -> weight.file().length()).max().orElse(0);
     PrintWriter out = spec.commandLine().getOut();

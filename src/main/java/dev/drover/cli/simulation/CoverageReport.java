@@ -1,5 +1,6 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.rules.RuleDirectory;
 import dev.drover.cli.common.UnfiredRules;
 import dev.drover.rules.RuleCoverage;
 import dev.drover.rules.compiler.SuspiciousRuleFinder;
@@ -26,8 +27,8 @@ record CoverageReport(String text, int percent) {
    * @param shippedFolder the built-in rules
    */
   static CoverageReport of(RuleCoverage coverage, Path folder, Path shippedFolder) {
-    RuleFolder rules = RuleFolder.read(folder);
-    RuleFolder shippedRules = RuleFolder.read(shippedFolder);
+    RuleFolder rules = RuleDirectory.read(folder);
+    RuleFolder shippedRules = RuleDirectory.read(shippedFolder);
     List<RuleDescription> tested = RuleCatalogue.of(rules).rules();
     List<RuleDescription> own = UnfiredRules.findOwn(rules, shippedRules);
     List<RuleDescription> all =

@@ -1,5 +1,6 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.rules.migration.RuleMigration;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.FailedCommandException;
 import dev.drover.change.ObservationCollector;
@@ -141,6 +142,7 @@ record ExploredCluster(
         rulesFolder != null
             ? planner(SchedulerLoader.loadInBackground(rulesFolder, err).get())
             : plannerOfCluster(snapshot.rules(), operator.timeouts().restart(), err);
+    StoredRules stored = RuleMigration.migrate(new StoredRules(snapshot.rules())).rules();
     // The clock of this machine may be behind those of the members.
     Instant now =
         Collections.max(
@@ -152,9 +154,9 @@ record ExploredCluster(
             planner,
             new Unsaved(
                 state,
-                rulesFolder == null ? new StoredRules(snapshot.rules()).toFiles() : Map.of()))
+                rulesFolder == null ? stored.withoutStamp().toFiles() : Map.of()))
         .withVotersOf(operator)
-        .withAttributesOf(new StoredRules(snapshot.rules()).ruleFiles());
+        .withAttributesOf(stored.ruleFiles());
   }
 
   private static ClusterStateSnapshot readSnapshot(CommandSession session)

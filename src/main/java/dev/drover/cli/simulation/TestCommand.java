@@ -174,7 +174,7 @@ public final class TestCommand implements Callable<Integer> {
     if (showCoverage) {
       return () -> {
         review.use(coverage);
-        return SchedulerLoader.createWithCoverage(rules, coverage, err);
+        return SchedulerLoader.createWithCoverage(rules, coverage);
       };
     }
     return Policy.isAt(rules)

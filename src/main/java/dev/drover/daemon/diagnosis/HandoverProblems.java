@@ -7,7 +7,6 @@ import dev.drover.model.config.KeyEndpoint;
 import dev.drover.model.config.OtherSignerCodes;
 import dev.drover.model.config.SignerConfig;
 import dev.drover.model.config.ValidatorKey;
-import dev.drover.model.fact.AwaitsHandover;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.problem.ProblemId;
@@ -15,7 +14,6 @@ import dev.drover.model.problem.ProblemText;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.NodeState;
 import dev.drover.protocol.Capability;
-import dev.drover.rules.source.StoredRules;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -57,29 +55,6 @@ public final class HandoverProblems extends ProblemSearch {
                     member,
                     text.formatted(member, lack, ProblemText.join(signers)),
                     RemedyKind.UPGRADE_NODE.of(member)))
-        .toList();
-  }
-
-  /** Returns a problem for each signer, if the stored rules are a copy from before the handover. */
-  public static List<ClusterProblem> findMissingRules(
-      Configuration configuration, StoredRules rules) {
-    String fact = AwaitsHandover.class.getSimpleName();
-    if (rules.isBuiltIn()
-        || rules.isPolicy()
-        || rules.entries().values().stream().anyMatch(file -> file.contains(fact))) {
-      return List.of();
-    }
-    String text =
-        "The cluster's copy of the rules lacks the handover. The safety gate still enforces it, but %s may then stay down after a move";
-    return SignerConfig.in(configuration).stream()
-        .map(SignerConfig::resource)
-        .map(
-            name ->
-                ClusterProblem.warning(
-                    ProblemId.HANDOVER_UNSUPPORTED,
-                    name,
-                    text.formatted(name),
-                    RemedyKind.UPGRADE_POLICY.of()))
         .toList();
   }
 

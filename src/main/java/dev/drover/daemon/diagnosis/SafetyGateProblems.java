@@ -100,7 +100,7 @@ final class SafetyGateProblems {
           resource,
           "%s is not %s on %s: the safety gate refuses that, because its handover is not complete. The cluster's rules lack or override those of the handover, so its follower may not run there"
               .formatted(resource, isPromotion ? "promoted" : "started", node),
-          RemedyKind.UPGRADE_POLICY.of());
+          RemedyKind.RESTORE_SAFETY_RULE.of());
     }
     String text =
         "%s is not %s on %s: the safety gate refuses that, because it may be %s on %s"

@@ -1,5 +1,10 @@
 package dev.drover.daemon.diagnosis;
 
+import dev.drover.rules.source.InvalidRulesException.RuleProblem;
+import dev.drover.rules.migration.RuleMigration;
+import dev.drover.rules.migration.MigratedRules.ConvertedCopy;
+import dev.drover.rules.migration.MigratedRules;
+import java.util.Set;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.RemedyKind;
@@ -14,7 +19,6 @@ import dev.drover.rules.source.StoredRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Finds where the rules that a cluster has stored do not fit the built-in rules of this release. It
@@ -43,49 +47,48 @@ public final class StoredRulesProblems {
     return lastProblems;
   }
 
-  private static List<ClusterProblem> find(StoredRules rules, RuleFolder builtIn) {
-    List<ClusterProblem> problems = new ArrayList<>();
-    Optional<Policy> policy = rules.policy();
-    if (policy.isPresent()) {
-      policy
-          .get()
-          .extend(
-              builtIn,
-              problem ->
-                  problems.add(
-                      ClusterProblem.warning(
-                          ProblemId.RULES_OUTDATED,
-                          ClusterProblem.CLUSTER,
-                          "The cluster's policy does not fit this release: "
-                              + problem.toString().replaceAll("\\s*\n\\s*", "; "),
-                          RemedyKind.APPLY_POLICY.of())));
-      new SafetyRules(builtIn)
-          .findEntries(policy.get().manifest()).stream()
-              .filter(entry -> entry.change() == PolicyManifest.Change.DISABLE)
-              .map(StoredRulesProblems::ofDisabledRule)
-              .forEach(problems::add);
-      problems.addAll(ReplacedRules.findChanged(policy.get(), builtIn));
-    } else {
-      new SafetyRules(builtIn)
-          .findGaps(rules.ruleFiles())
-          .ifPresent(
-              gaps ->
-                  problems.add(
-                      ClusterProblem.warning(
-                          ProblemId.RULES_OUTDATED,
-                          ClusterProblem.CLUSTER,
-                          "The cluster's copy of the rules " + gaps.describe(),
-                          RemedyKind.UPGRADE_POLICY.of())));
+  private static List<ClusterProblem> find(StoredRules stored, RuleFolder builtIn) {
+    MigratedRules migrated = RuleMigration.migrate(stored);
+    Policy policy = migrated.rules().policy().orElse(null);
+    if (policy == null) {
+      return List.of(
+          ClusterProblem.warning(
+              ProblemId.RULES_OUTDATED,
+              ClusterProblem.CLUSTER,
+              "The cluster's rules have no manifest and lack most built-in rules, so a service may run twice",
+              RemedyKind.APPLY_POLICY.of()));
     }
+    ConvertedCopy copy = migrated.copy();
+    // A copy has no manifest from which an entry could be removed.
+    RemedyKind restore = copy == null ? RemedyKind.RESTORE_SAFETY_RULE : RemedyKind.UPGRADE_POLICY;
+    List<ClusterProblem> problems = new ArrayList<>();
+    policy.extend(builtIn, problem -> problems.add(ofMismatch(problem)));
+    new SafetyRules(builtIn)
+        .findEntries(policy.manifest()).stream()
+            .filter(entry -> entry.change() == PolicyManifest.Change.DISABLE)
+            .map(entry -> ofDisabledRule(entry, restore))
+            .forEach(problems::add);
+    Set<String> upgraded =
+        copy == null ? RuleMigration.findUpgradedRules(policy) : Set.copyOf(copy.changedSince());
+    problems.addAll(ReplacedRules.findChanged(policy, builtIn, upgraded));
     return List.copyOf(problems);
   }
 
-  private static ClusterProblem ofDisabledRule(PolicyManifest.Entry entry) {
+  private static ClusterProblem ofMismatch(RuleProblem problem) {
+    return ClusterProblem.warning(
+        ProblemId.RULES_OUTDATED,
+        ClusterProblem.CLUSTER,
+        "The cluster's policy does not fit this release: "
+            + problem.toString().replaceAll("\\s*\n\\s*", "; "),
+        RemedyKind.APPLY_POLICY.of());
+  }
+
+  private static ClusterProblem ofDisabledRule(PolicyManifest.Entry entry, RemedyKind remedy) {
     return ClusterProblem.warning(
         ProblemId.SAFETY_RULE_DISABLED,
         ClusterProblem.CLUSTER,
         "The cluster's policy disables the safety rule `%s`, so a service may run twice"
             .formatted(entry.rule()),
-        RemedyKind.RESTORE_SAFETY_RULE.of());
+        remedy.of());
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.daemon.rules;
 
+import dev.drover.rules.migration.RuleMigration;
 import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.RuleCatalogue;
@@ -18,12 +19,13 @@ record BuiltInChecks(ConfigurationChecks builtIn, StoredRules stored)
     implements ConfigurationChecks {
   @Override
   public Result run(List<Object> reportedFacts) {
+    StoredRules migrated = RuleMigration.migrate(stored).rules();
     RuleCatalogue inUse =
         RuleCatalogue.of(
-            stored
+            migrated
                 .policy()
                 .map(policy -> policy.extend(BuiltInRules.read(), tolerated -> {}))
-                .orElseGet(stored::ruleFiles));
+                .orElseGet(migrated::ruleFiles));
     Set<String> kept =
         inUse.rules().stream()
             .filter(rule -> !rule.isFromPolicy())

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,7 +10,6 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  * @param foundOrder as in {@link Active}
  */
-@FormerName("CleanlyActive")
 @InternalFact(from = Stage.FENCE)
 public record ActiveOnCleanNode(
-    String resource, String node, @FormerName("order") int foundOrder) {}
+    String resource, String node, int foundOrder) {}

@@ -14,7 +14,7 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ASSESS)
 public record AgentReplaced(String resource, String node, String startedBy) {
-  /** Creates the fact as rules of the first release do. */
+  /** Creates the fact without the agent that started the resource. */
   public AgentReplaced(String resource, String node) {
     this(resource, node, "");
   }

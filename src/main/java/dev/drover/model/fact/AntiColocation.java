@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Role;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param nodeAttribute the attribute whose value both nodes must not share; {@code #uname} for the
  *     node itself
  */
-@FormerName("Apart")
 @InternalFact(from = Stage.PLACE)
 public record AntiColocation(
     String first,
@@ -33,7 +31,6 @@ public record AntiColocation(
   }
 
   /** Lists the actions by which the first resource gives up its role. */
-  @FormerName("leaving")
   public List<String> actionsLeavingRole() {
     if (firstRole == Role.PROMOTED) {
       return Task.texts(Task.DEMOTE);
@@ -53,7 +50,6 @@ public record AntiColocation(
   }
 
   /** Lists the actions by which the other resource takes its role. */
-  @FormerName("entering")
   public List<String> actionsTakingRole() {
     if (nextRole == Role.PROMOTED) {
       return Task.texts(Task.PROMOTE);

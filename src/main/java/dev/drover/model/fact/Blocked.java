@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -12,4 +11,4 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as explanations show it
  */
 @ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
-public record Blocked(String resource, @FormerName("why") String reason) {}
+public record Blocked(String resource, String reason) {}

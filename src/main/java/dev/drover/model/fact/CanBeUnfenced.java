@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -9,6 +8,5 @@ import dev.drover.model.contract.Stage;
  *
  * @param node the node's id
  */
-@FormerName("CanUnfence")
 @InternalFact(from = Stage.ACT)
 public record CanBeUnfenced(String node) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,7 +10,6 @@ import dev.drover.model.contract.Stage;
  * @param result the recorded result
  * @param reason the reason as reports and explanations show it
  */
-@FormerName("CancelRecorded")
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record CancelRecordedOperation(
-    String resource, @FormerName("happened") RecordedResult result, String reason) {}
+    String resource, RecordedResult result, String reason) {}

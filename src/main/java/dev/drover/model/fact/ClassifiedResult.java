@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -13,9 +12,8 @@ import dev.drover.model.contract.Stage;
  * @param result the recorded result
  * @param outcome the classification
  */
-@FormerName("Verdict")
 @ConcludedFact(from = Stage.ASSESS, until = Stage.ASSESS)
-public record ClassifiedResult(@FormerName("happened") RecordedResult result, Outcome outcome) {
+public record ClassifiedResult(RecordedResult result, Outcome outcome) {
   /** Classifies a recorded result. */
   public enum Outcome {
     /** The operation is still running. */
@@ -34,7 +32,6 @@ public record ClassifiedResult(@FormerName("happened") RecordedResult result, Ou
      * A probe could not run, for example because the agent is missing. The resource counts as
      * stopped on that node, and is banned from it.
      */
-    @FormerName("MASKED")
     UNRUNNABLE_PROBE
   }
 

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,6 +10,5 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  * @param reason the reason as reports and explanations show it
  */
-@FormerName("ClearFailures")
 @ConcludedFact(from = Stage.ASSESS, until = Stage.EXECUTE)
 public record ClearFailCount(String resource, String node, String reason) {}

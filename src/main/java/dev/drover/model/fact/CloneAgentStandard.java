@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  * @param resource the clone's id
  * @param standard the agent standard, such as {@code ocf} or {@code stonith}
  */
-@FormerName("ClonedAgent")
 @InputFact(from = Stage.ASSESS)
 public record CloneAgentStandard(String resource, String standard) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
@@ -27,7 +26,6 @@ import java.util.List;
  * @param defaultPromotionScore the promotion score of an instance for which none is set; below 0,
  *     only a constraint can lead to its promotion
  */
-@FormerName("CloneShape")
 @InputFact(from = Stage.ASSESS)
 @ConcludedFact(from = Stage.ASSESS, until = Stage.ASSESS)
 public record CloneOptions(
@@ -36,19 +34,19 @@ public record CloneOptions(
     int nodeMax,
     int promotedMax,
     int promotedNodeMax,
-    @FormerName("minRunnable") int cloneMin,
-    @FormerName("unique") boolean globallyUnique,
+    int cloneMin,
+    boolean globallyUnique,
     boolean promotable,
     boolean interleave,
     boolean ordered,
-    @FormerName("notifies") boolean sendsNotifications,
+    boolean sendsNotifications,
     List<InstanceCriterion> placementCriteria,
     List<PromotionCriterion> promotionCriteria,
     int defaultPromotionScore) {
   /** The default promotion score that keeps an instance from being promoted. */
   public static final int NOT_PROMOTED = -1;
 
-  /** Creates options with the usual promotion, for bundles and for rules of the first release. */
+  /** Creates options with the usual promotion, as bundles have it. */
   public CloneOptions(
       String resource,
       int max,

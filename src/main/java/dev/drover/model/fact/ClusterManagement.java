@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  *
  * @param mode {@code maintenance} or {@code stopped}
  */
-@FormerName("WholeCluster")
 @ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
-public record ClusterManagement(@FormerName("how") String mode) {}
+public record ClusterManagement(String mode) {}

@@ -2,7 +2,6 @@ package dev.drover.model.fact;
 
 import dev.drover.model.CompoundDuration;
 import dev.drover.model.DurationParser;
-import dev.drover.model.FormerName;
 import dev.drover.model.Score;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
@@ -14,7 +13,6 @@ import dev.drover.model.contract.Stage;
  * @param value its value in lower case; for a built-in boolean option, always {@code true} or
  *     {@code false}
  */
-@FormerName("Option")
 @InputFact(from = Stage.ASSESS)
 public record ClusterOption(String name, String value) {
   /** The value as a duration in milliseconds; 0 if it is not a duration. */

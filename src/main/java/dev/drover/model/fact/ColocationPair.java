@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.contract.InputFact;
@@ -37,7 +36,6 @@ public record ColocationPair(
    * Returns a {@link Colocation} with the given influence, whose {@code pull} equals its score and
    * whose {@code primaryMakesWay} is true.
    */
-  @FormerName("settled")
   public Colocation withInfluence(boolean influence) {
     return new Colocation(
         id, dependent, dependentRole, primary, primaryRole, nodeAttribute, score, influence);

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,7 +9,6 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource's id
  * @param result the recorded result
  */
-@FormerName("CheckedRecord")
 @InternalFact(from = Stage.ACT)
 public record ComparedWithConfiguration(
-    String resource, @FormerName("happened") RecordedResult result) {}
+    String resource, RecordedResult result) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Role;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
@@ -17,14 +16,13 @@ import java.util.Map;
  * @param remoteConnection whether it is a connection to a remote node
  * @param options its options by name, as in {@link Resource}
  */
-@FormerName("Configured")
 @InputFact(from = Stage.ASSESS)
 public record ConfiguredPrimitive(
     String name,
     String standard,
     boolean promotable,
-    @FormerName("launched") boolean hasLauncher,
-    @FormerName("remote") boolean remoteConnection,
+    boolean hasLauncher,
+    boolean remoteConnection,
     Map<String, String> options)
     implements HasOptions {
   /** Uses only the name, which is unique, because facts are looked up very often. */

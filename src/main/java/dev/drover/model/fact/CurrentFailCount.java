@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,6 +10,5 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  * @param count the number of failures
  */
-@FormerName("FailCount")
 @InternalFact(from = Stage.ASSESS)
 public record CurrentFailCount(String resource, String node, int count) {}

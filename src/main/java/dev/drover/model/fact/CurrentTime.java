@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.TimeZones;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
@@ -12,7 +11,6 @@ import java.time.ZonedDateTime;
  *
  * @param seconds seconds since 1970
  */
-@FormerName("Clock")
 @InputFact(from = Stage.ASSESS)
 public record CurrentTime(long seconds) {
   /**

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Score;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
@@ -13,6 +12,5 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource's id
  * @param score the score; ±1 000 000 is ±INFINITY
  */
-@FormerName("BaseScore")
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
 public record DefaultNodeScore(String resource, Score score) {}

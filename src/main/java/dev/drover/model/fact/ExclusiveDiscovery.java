@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  *
  * @param resource the resource's id
  */
-@FormerName("ExclusiveProbes")
 @InputFact(from = Stage.ASSESS)
 public record ExclusiveDiscovery(String resource) {}

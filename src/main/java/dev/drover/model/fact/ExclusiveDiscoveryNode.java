@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,6 +10,5 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource's id
  * @param node the node's id
  */
-@FormerName("ProbedOnlyOn")
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record ExclusiveDiscoveryNode(String resource, String node) {}

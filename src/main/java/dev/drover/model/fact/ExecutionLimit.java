@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,7 +10,6 @@ import dev.drover.model.contract.Stage;
  * @param kind what is limited
  * @param maximum the limit, 1 or more
  */
-@FormerName("AtMost")
 @ConcludedFact(from = Stage.EXECUTE, until = Stage.EXECUTE)
 public record ExecutionLimit(
-    @FormerName("bound") ExecutionLimitKind kind, @FormerName("number") int maximum) {}
+    ExecutionLimitKind kind, int maximum) {}

@@ -1,9 +1,7 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 
 /** Lists what can be limited while a transition runs. */
-@FormerName("Bound")
 public enum ExecutionLimitKind {
   /** Actions that run at the same time in the whole cluster. */
   ACTIONS,

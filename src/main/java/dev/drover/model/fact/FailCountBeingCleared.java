@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource's id
  * @param node the node's id
  */
-@FormerName("FailuresCleared")
 @InternalFact(from = Stage.SCORE)
 public record FailCountBeingCleared(String resource, String node) {}

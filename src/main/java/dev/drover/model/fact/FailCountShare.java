@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -12,6 +11,5 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  * @param count the number of failures
  */
-@FormerName("CountsAgainst")
 @InternalFact(from = Stage.SCORE)
 public record FailCountShare(String resource, String source, String node, int count) {}

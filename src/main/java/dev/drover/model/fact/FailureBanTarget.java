@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource that failed
  * @param target the resource that is banned: its clone, or itself
  */
-@FormerName("BanTarget")
 @InternalFact(from = Stage.SCORE)
 public record FailureBanTarget(String resource, String target) {}

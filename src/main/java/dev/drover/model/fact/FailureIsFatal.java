@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 import dev.drover.model.task.NamesTask;
@@ -11,6 +10,5 @@ import dev.drover.model.task.TaskRange;
  *
  * @param task the task, such as {@code stop}
  */
-@FormerName("FatalFailure")
 @ConcludedFact(from = Stage.EXECUTE, until = Stage.EXECUTE)
 public record FailureIsFatal(@NamesTask(TaskRange.OPERATION) String task) {}

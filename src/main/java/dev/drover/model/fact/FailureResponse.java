@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  * @param result the recorded result
  * @param onFail the response
  */
-@FormerName("Response")
 @ConcludedFact(from = Stage.ASSESS, until = Stage.ASSESS)
-public record FailureResponse(@FormerName("happened") RecordedResult result, OnFail onFail) {}
+public record FailureResponse(RecordedResult result, OnFail onFail) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,9 +9,8 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  * @param afterPosition the position of the last history whose failures count; −1 if none do
  */
-@FormerName("GivenUp")
 @InternalFact(from = Stage.ASSESS)
-public record FailuresMaskedByNodeFailure(String node, @FormerName("since") int afterPosition) {
+public record FailuresMaskedByNodeFailure(String node, int afterPosition) {
   public static FailuresMaskedByNodeFailure allOn(String node) {
     return new FailuresMaskedByNodeFailure(node, -1);
   }

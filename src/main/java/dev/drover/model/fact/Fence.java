@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -19,9 +18,8 @@ public record Fence(
     String node,
     String action,
     String reason,
-    @FormerName("rank") int reasonRank,
+    int reasonRank,
     int historyPosition) {
-  @FormerName("LATER")
   private static final int FIRST_DERIVED_RANK = ReasonRank.DERIVED;
 
   /** Fences a node for a reason that is not in a history. */
@@ -30,7 +28,6 @@ public record Fence(
   }
 
   /** Whether the reason comes from a report of a node. */
-  @FormerName("isBecauseOfReports")
   public boolean isReasonReported() {
     return reasonRank < FIRST_DERIVED_RANK;
   }

@@ -1,10 +1,8 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
 /** The cluster has a fencing device or a usable watchdog. */
-@FormerName("MeansToFence")
 @InternalFact(from = Stage.FENCE)
 public record FencingAvailable() {}

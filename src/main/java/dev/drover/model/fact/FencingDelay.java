@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,6 +10,5 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  * @param seconds the delay in seconds, 0 or more
  */
-@FormerName("FenceDelay")
 @ConcludedFact(from = Stage.FENCE, until = Stage.EXECUTE)
 public record FencingDelay(String node, long seconds) {}

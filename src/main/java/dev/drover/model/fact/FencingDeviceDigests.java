@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
@@ -14,11 +13,10 @@ import dev.drover.model.contract.Stage;
  * @param publicDigest the digest without private parameters
  * @param changed whether the node was last unfenced with other parameters
  */
-@FormerName("DeviceDefinition")
 @InputFact(from = Stage.ASSESS)
 public record FencingDeviceDigests(
     String device,
     String node,
-    @FormerName("all") String allDigest,
-    @FormerName("secure") String publicDigest,
+    String allDigest,
+    String publicDigest,
     boolean changed) {}

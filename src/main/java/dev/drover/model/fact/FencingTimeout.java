@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -9,6 +8,5 @@ import dev.drover.model.contract.Stage;
  *
  * @param millis the timeout in milliseconds, above 0
  */
-@FormerName("FencingTime")
 @ConcludedFact(from = Stage.EXECUTE, until = Stage.EXECUTE)
 public record FencingTimeout(long millis) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
@@ -18,5 +17,5 @@ public record GroupMember(
     String group,
     String member,
     String previous,
-    @FormerName("place") int position,
+    int position,
     boolean promotable) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -14,13 +13,12 @@ import dev.drover.model.contract.Stage;
  * @param ordered whether members start in order
  * @param promotable whether it is part of a promotable clone
  */
-@FormerName("MemberOf")
 @InternalFact(from = Stage.ASSESS)
 public record GroupMemberOrder(
     String member,
     String group,
     String previous,
-    @FormerName("place") int position,
+    int position,
     boolean ordered,
     boolean promotable) {
   public static GroupMemberOrder inOrder(

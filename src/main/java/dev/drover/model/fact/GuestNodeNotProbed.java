@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,12 +10,11 @@ import dev.drover.model.contract.Stage;
  * @param launcher the resource that hosts the guest node
  * @param launcherStops whether that resource is active and stops; otherwise it is down
  */
-@FormerName("Closed")
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record GuestNodeNotProbed(
     String node,
-    @FormerName("resource") String launcher,
-    @FormerName("stops") boolean launcherStops) {
+    String launcher,
+    boolean launcherStops) {
   public static GuestNodeNotProbed whileLauncherIsDown(String node, String launcher) {
     return new GuestNodeNotProbed(node, launcher, false);
   }

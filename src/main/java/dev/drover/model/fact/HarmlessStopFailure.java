@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  *
  * @param result the recorded result of the stop
  */
-@FormerName("NothingToStop")
 @InternalFact(from = Stage.ASSESS)
-public record HarmlessStopFailure(@FormerName("happened") RecordedResult result) {}
+public record HarmlessStopFailure(RecordedResult result) {}

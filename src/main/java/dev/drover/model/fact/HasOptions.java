@@ -2,7 +2,6 @@ package dev.drover.model.fact;
 
 import dev.drover.model.CompoundDuration;
 import dev.drover.model.DurationParser;
-import dev.drover.model.FormerName;
 import dev.drover.model.IsoDateParser;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
@@ -11,7 +10,6 @@ import java.util.Locale;
 import java.util.Map;
 
 /** A fact with options, which rules read by name. */
-@FormerName("Optioned")
 public interface HasOptions {
   /** The options in force by name, with defaults applied. */
   Map<String, String> options();
@@ -74,13 +72,11 @@ public interface HasOptions {
   }
 
   /** Whether the option is set to any spelling of "true". */
-  @FormerName("on")
   default boolean isOn(String name) {
     return ValueParser.isTrue(option(name));
   }
 
   /** Whether the option is set to any spelling of "false". */
-  @FormerName("off")
   default boolean isOff(String name) {
     return ValueParser.isFalse(option(name));
   }
@@ -90,7 +86,6 @@ public interface HasOptions {
    *
    * @param word the value in lower case
    */
-  @FormerName("says")
   default boolean hasValue(String name, String word) {
     return option(name).toLowerCase(Locale.ROOT).equals(word);
   }

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Score;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
@@ -12,6 +11,5 @@ import dev.drover.model.contract.Stage;
  * @param name the node attribute, or {@code node-health-base}
  * @param score the score; ±1 000 000 is ±INFINITY
  */
-@FormerName("HealthReport")
 @InternalFact(from = Stage.ASSESS)
 public record HealthAttributeScore(String node, String name, Score score) {}

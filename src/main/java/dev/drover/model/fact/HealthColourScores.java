@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Score;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
@@ -13,11 +12,9 @@ import java.util.Locale;
  * @param yellow the score of yellow
  * @param green the score of green
  */
-@FormerName("HealthScale")
 @InternalFact(from = Stage.ASSESS)
 public record HealthColourScores(Score red, Score yellow, Score green) {
   /** Whether the value of a health attribute is a colour or a number. */
-  @FormerName("reads")
   public boolean isHealthValue(String report) {
     return Score.parse(report).isPresent();
   }

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Role;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
@@ -29,19 +28,18 @@ import java.util.Set;
  * @param overruledResponses the responses to its other failures, which {@code failureResponse}
  *     overrules
  */
-@FormerName("Activity")
 @InputFact(from = Stage.ASSESS)
 public record HistorySummary(
     String resource,
     String node,
-    @FormerName("track") String historyId,
+    String historyId,
     Role role,
-    @FormerName("response") OnFail failureResponse,
-    @FormerName("order") int historyPosition,
+    OnFail failureResponse,
+    int historyPosition,
     boolean starting,
-    @FormerName("smooth") boolean allAsExpected,
+    boolean allAsExpected,
     boolean removed,
-    @FormerName("eventful") boolean hasIncidents,
+    boolean hasIncidents,
     Set<OnFail> overruledResponses) {
   /** Whether the resource is active there. */
   public boolean isActive() {

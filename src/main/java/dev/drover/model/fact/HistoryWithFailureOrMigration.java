@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -14,11 +13,10 @@ import dev.drover.model.contract.Stage;
  * @param active whether the resource is active there
  * @param historyPosition as in {@link HistorySummary}
  */
-@FormerName("Incident")
 @InternalFact(from = Stage.ASSESS)
 public record HistoryWithFailureOrMigration(
-    @FormerName("track") String historyId,
+    String historyId,
     String resource,
     String node,
     boolean active,
-    @FormerName("order") int historyPosition) {}
+    int historyPosition) {}

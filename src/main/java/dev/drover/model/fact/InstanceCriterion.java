@@ -2,8 +2,8 @@ package dev.drover.model.fact;
 
 /**
  * Lists what can decide between instances of a clone with equal scores, if not all of them get a
- * node or are promoted. If nothing does, the lower number comes first. Bundles and rules of the
- * first release use the criteria in this order.
+ * node or are promoted. If nothing does, the lower number comes first. Bundles
+ * use the criteria in this order.
  */
 public enum InstanceCriterion {
   /** An instance that is active on a node where it may not stay comes last. */
@@ -16,13 +16,13 @@ public enum InstanceCriterion {
   ON_USABLE_NODE,
   /** An instance that has failed, or is active on several nodes, comes last. */
   NOT_FAILED,
-  /** A former name of {@link #ON_ALLOWED_NODE}. */
+  /** The same as {@link #ON_ALLOWED_NODE}. */
   NOT_BANNED_FROM_CURRENT_NODE,
   /**
-   * An instance that is active on several nodes comes last. This is a former criterion, which
-   * {@link #NOT_FAILED} includes.
+   * An instance that is active on several nodes comes last. {@link #NOT_FAILED} includes
+   * this criterion.
    */
   ACTIVE_ON_FEWER_NODES,
-  /** This former criterion has no effect. */
+  /** Has no effect, because the scores of colocated resources always count. */
   COLOCATION_SCORE
 }

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  * @param resource the clone's id
  * @param maximum the limit, 0 or more
  */
-@FormerName("Instances")
 @InternalFact(from = Stage.ASSESS)
-public record InstanceLimit(String resource, @FormerName("number") int maximum) {}
+public record InstanceLimit(String resource, int maximum) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -12,6 +11,5 @@ import dev.drover.model.contract.Stage;
  * @param resource the primitive's base name
  * @param node the node's id
  */
-@FormerName("SurplusOn")
 @ConcludedFact(from = Stage.ASSESS, until = Stage.ASSESS)
 public record InstanceNumberReleased(String resource, String node) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,9 +10,8 @@ import dev.drover.model.contract.Stage;
  * @param nodeMax the limit for one node, 1 or more
  * @param unique whether the instances differ from each other
  */
-@FormerName("Spread")
 @InternalFact(from = Stage.ASSESS)
-public record InstancesPerNode(String resource, int nodeMax, @FormerName("differ") boolean unique) {
+public record InstancesPerNode(String resource, int nodeMax, boolean unique) {
   public static InstancesPerNode ofUniqueClone(String resource, int nodeMax) {
     return new InstancesPerNode(resource, nodeMax, true);
   }

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Role;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
@@ -15,14 +14,13 @@ import org.jspecify.annotations.Nullable;
  * @param policy {@code stop}, {@code demote}, {@code fence} or {@code freeze}
  * @param revoked whether the ticket is revoked; otherwise it is in standby
  */
-@FormerName("WithoutTicket")
 @InternalFact(from = Stage.ASSESS)
 public record LacksTicket(
     String resource,
     String ticket,
     @Nullable Role role,
     String policy,
-    @FormerName("lost") boolean revoked) {
+    boolean revoked) {
   /** Whether only the promoted role needs the ticket. */
   public boolean isForPromotion() {
     return role == Role.PROMOTED;

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,6 +10,5 @@ import dev.drover.model.contract.Stage;
  *
  * @param node the node's id
  */
-@FormerName("LeftWithServices")
 @InputFact(from = Stage.ASSESS)
 public record LeftWithRunningServices(String node) {}

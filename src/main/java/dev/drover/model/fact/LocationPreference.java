@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.contract.InputFact;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param discovery the option {@code resource-discovery}: {@code never} or {@code exclusive}; null
  *     for {@code always}
  */
-@FormerName("Preference")
 @InputFact(from = Stage.ASSESS)
 public record LocationPreference(
     String id,

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -12,6 +11,5 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  * @param since when the node asked to leave, in seconds since 1970
  */
-@FormerName("HeldFor")
 @ConcludedFact(from = Stage.SCORE, until = Stage.EXECUTE)
 public record LockedToNode(String resource, String node, long since) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,10 +9,9 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource's id
  * @param byMaintenance whether maintenance is the reason
  */
-@FormerName("LeftAlone")
 @ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
 public record ManagementSuspended(
-    String resource, @FormerName("maintenance") boolean byMaintenance) {
+    String resource, boolean byMaintenance) {
   /** Maintenance is not the reason. */
   public static ManagementSuspended of(String resource) {
     return new ManagementSuspended(resource, false);

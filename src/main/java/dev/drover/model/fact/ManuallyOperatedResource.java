@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -9,6 +8,5 @@ import dev.drover.model.contract.Stage;
  *
  * @param baseName the resource's name without instance number
  */
-@FormerName("UnattendedResource")
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record ManuallyOperatedResource(String baseName) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,7 +9,6 @@ import dev.drover.model.contract.Stage;
  * @param members the number of configured members
  * @param online the number of members that are online
  */
-@FormerName("Headcount")
 @InternalFact(from = Stage.FENCE)
 public record MemberNodeCount(int members, int online) {
   /** Whether more than half of the members are online. */

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -14,7 +13,7 @@ import dev.drover.model.contract.Stage;
  */
 @InternalFact(from = Stage.ACT)
 public record Migrate(
-    String resource, String source, String target, @FormerName("underWay") boolean alreadyBegun) {
+    String resource, String source, String target, boolean alreadyBegun) {
   public static Migrate of(String resource, String source, String target) {
     return new Migrate(resource, source, target, false);
   }

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -9,6 +8,5 @@ import dev.drover.model.contract.Stage;
  *
  * @param migration the recorded {@code migrate_to}
  */
-@FormerName("Departed")
 @InternalFact(from = Stage.ASSESS)
 public record MigratedAway(RecordedMigration migration) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource's id
  * @param reason the reason as reports and explanations show it
  */
-@FormerName("NotPlaced")
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
 public record MustNotBePlaced(String resource, String reason) implements HasReason {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
@@ -10,7 +9,6 @@ import dev.drover.model.contract.Stage;
  *
  * @param node the node's id
  */
-@FormerName("NoFenceDevice")
 @InputFact(from = Stage.ASSESS)
 @ConcludedFact(from = Stage.FENCE, until = Stage.EXECUTE)
 public record NoFencingDevice(String node) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.NodeKind;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
@@ -16,4 +15,4 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ASSESS)
 public record Node(
-    String id, String name, NodeKind kind, @FormerName("order") int position, int score) {}
+    String id, String name, NodeKind kind, int position, int score) {}

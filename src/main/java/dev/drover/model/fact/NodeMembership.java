@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
@@ -18,7 +17,6 @@ import dev.drover.model.contract.Stage;
  *     empty
  * @param expected the expected state: {@code down}, {@code member} or empty
  */
-@FormerName("Membership")
 @InputFact(from = Stage.ASSESS)
 public record NodeMembership(
     String node, long memberSince, long onlineSince, String join, String expected) {

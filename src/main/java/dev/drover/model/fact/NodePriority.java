@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  * @param value the sum of the priorities
  */
-@FormerName("NodeStake")
 @InternalFact(from = Stage.FENCE)
 public record NodePriority(String node, int value) {}

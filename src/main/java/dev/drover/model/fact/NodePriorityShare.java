@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,6 +10,5 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource's id
  * @param value the resource's priority
  */
-@FormerName("Stake")
 @InternalFact(from = Stage.FENCE)
 public record NodePriorityShare(String node, String resource, int value) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,7 +9,6 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  * @param fenceable whether the node can be fenced instead
  */
-@FormerName("AwaitedReturn")
 @ConcludedFact(from = Stage.FENCE, until = Stage.FENCE)
 public record NodeReturnAwaited(String node, boolean fenceable) {
   public static NodeReturnAwaited orFencing(String node) {

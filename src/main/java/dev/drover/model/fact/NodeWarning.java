@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 import dev.drover.model.problem.ProblemId;
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param id its id in {@code status}; null for {@code node-warning}
  * @param remedy the built-in remedy that the command belongs to; may be null
  */
-@FormerName("Warning")
 @ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
 public record NodeWarning(
     String node, String text, String command, @Nullable ProblemId id, @Nullable RemedyKind remedy) {

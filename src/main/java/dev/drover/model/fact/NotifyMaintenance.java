@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,7 +9,6 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  * @param begins true if maintenance begins, false if it ends
  */
-@FormerName("TellMaintenance")
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record NotifyMaintenance(String node, boolean begins) {
   public static NotifyMaintenance ofBegin(String node) {

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Role;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
@@ -12,6 +11,5 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  * @param role the role in which it stays
  */
-@FormerName("Occupies")
 @InternalFact(from = Stage.PLACE)
 public record OccupiesNode(String resource, String node, Role role) {}

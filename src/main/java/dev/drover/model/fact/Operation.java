@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Role;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
@@ -34,7 +33,6 @@ public record Operation(
     Map<String, String> options)
     implements HasOptions {
   /** The timeout of an operation without a configured one, in milliseconds. */
-  @FormerName("USUAL_TIMEOUT_MS")
   public static final long DEFAULT_TIMEOUT_MS = 20_000;
 
   /** Uses only parts that are nearly unique, because facts are looked up very often. */
@@ -52,7 +50,6 @@ public record Operation(
    * Whether an operation of this name may have an interval. A start, stop, promotion, demotion,
    * {@code reload-agent} or step of a live migration may not.
    */
-  @FormerName("mayRecur")
   public boolean canRecur() {
     return switch (Task.find(name)) {
       case START, STOP, PROMOTE, DEMOTE, RELOAD_AGENT, MIGRATE_TO, MIGRATE_FROM -> false;

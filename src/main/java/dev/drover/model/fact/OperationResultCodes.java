@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 import dev.drover.model.task.NamesTask;
@@ -18,12 +17,10 @@ import dev.drover.model.task.TaskRange;
  * @param rc as in {@link RecordedResult}
  * @param expected as in {@link RecordedResult}
  */
-@FormerName("Answer")
 @InputFact(from = Stage.ASSESS)
 public record OperationResultCodes(
     @NamesTask(TaskRange.OPERATION) String operation, int status, int rc, int expected) {
   /** Whether the four arguments equal the fields of this fact. */
-  @FormerName("isOf")
   public boolean matches(
       @NamesTask(TaskRange.OPERATION) String operation, int status, int rc, int expected) {
     return this.rc == rc
@@ -33,7 +30,6 @@ public record OperationResultCodes(
   }
 
   /** Whether the operation ended as expected without an error, and is not part of a migration. */
-  @FormerName("isSmooth")
   public boolean isRoutine() {
     return status == 0
         && endedAsExpected()
@@ -42,13 +38,11 @@ public record OperationResultCodes(
   }
 
   /** Whether the agent returned the expected exit code. */
-  @FormerName("asExpected")
   public boolean endedAsExpected() {
     return rc == expected;
   }
 
   /** Whether the agent ran and returned an exit code that shows the state of the resource. */
-  @FormerName("isAnswer")
   public boolean hasExitCode() {
     return RecordedResult.hasExitCode(operation, status);
   }

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Role;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
@@ -35,15 +34,14 @@ public record OrderPair(
     String id,
     @Nullable String first,
     @NamesTask(TaskRange.ROLE_CHANGE) @Nullable String firstAction,
-    @FormerName("firstGate") @Nullable String firstAnyOf,
+    @Nullable String firstAnyOf,
     @Nullable String next,
     @NamesTask(TaskRange.ROLE_CHANGE) @Nullable String nextAction,
-    @FormerName("nextGate") @Nullable String nextAnyOf,
+    @Nullable String nextAnyOf,
     Kind kind,
     Symmetry symmetry,
     boolean requireAll) {
   /** Whether the first action is a start or a promotion. */
-  @FormerName("isFirstUp")
   public boolean isFirstStartOrPromote() {
     return Task.START.matches(firstAction) || Task.PROMOTE.matches(firstAction);
   }
@@ -96,7 +94,6 @@ public record OrderPair(
   /** Says whether a pair is the order as written or its inverse. */
   public enum Symmetry {
     /** The pair is the order as written, and the constraint is not symmetrical. */
-    @FormerName("ALONE")
     ASYMMETRICAL,
     /** The pair is the order as written, and the constraint is symmetrical. */
     FORWARD,

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Score;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
@@ -30,7 +29,7 @@ public record PlacementStrategy(
     CapacityScope capacityScope,
     List<NodeCriterion> nodeCriteria,
     @Nullable List<ResourceCriterion> resourceCriteria) {
-  /** Creates a strategy as rules of the first release describe it. */
+  /** Creates a strategy with the usual criteria. */
   public PlacementStrategy(
       boolean capacityCounts, boolean prefersFreeCapacity, boolean prefersFewerResources) {
     this(
@@ -73,13 +72,11 @@ public record PlacementStrategy(
   }
 
   /** Whether nodes with more free capacity come first. */
-  @FormerName("mostFree")
   public boolean prefersFreeCapacity() {
     return nodeCriteria.contains(NodeCriterion.MORE_FREE_CAPACITY);
   }
 
   /** Whether nodes with fewer resources come first. */
-  @FormerName("fewestResources")
   public boolean prefersFewerResources() {
     return nodeCriteria.contains(NodeCriterion.FEWER_RESOURCES);
   }

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,6 +10,5 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  * @param millis the time in milliseconds, above 0
  */
-@FormerName("QuorumGrace")
 @ConcludedFact(from = Stage.EXECUTE, until = Stage.EXECUTE)
 public record QuorumLossGracePeriod(String node, long millis) {}

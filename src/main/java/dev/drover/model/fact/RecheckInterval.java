@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  *
  * @param millis the interval in milliseconds, above 0
  */
-@FormerName("LookAgain")
 @ConcludedFact(from = Stage.EXECUTE, until = Stage.EXECUTE)
 public record RecheckInterval(long millis) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
@@ -15,11 +14,10 @@ import dev.drover.model.contract.Stage;
  * @param count the sum over its operations; 1 000 000 is INFINITY
  * @param lastFailure the time of the last failure in seconds since 1970; 0 if unknown
  */
-@FormerName("Failures")
 @InputFact(from = Stage.ASSESS)
 public record RecordedFailCount(
     String resource,
     String baseName,
     String node,
     int count,
-    @FormerName("last") long lastFailure) {}
+    long lastFailure) {}

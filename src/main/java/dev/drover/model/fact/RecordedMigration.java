@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 import dev.drover.model.task.Task;
@@ -19,19 +18,17 @@ import dev.drover.model.task.Task;
  * @param sourceKnown whether the source has any result of the resource
  * @param targetKnown whether the target has any result of the resource
  */
-@FormerName("Migration")
 @InputFact(from = Stage.ASSESS)
 public record RecordedMigration(
-    @FormerName("happened") RecordedResult result,
+    RecordedResult result,
     String source,
     String target,
-    @FormerName("arrival") TargetResult targetResult,
-    @FormerName("sourceMovedOn") boolean sourceHasNewerResult,
-    @FormerName("targetMovedOn") boolean targetHasNewerResult,
+    TargetResult targetResult,
+    boolean sourceHasNewerResult,
+    boolean targetHasNewerResult,
     boolean sourceKnown,
     boolean targetKnown) {
   /** Says how migrate_from on the target ended. */
-  @FormerName("Arrival")
   public enum TargetResult {
     /** No result was recorded. */
     UNRECORDED,
@@ -41,7 +38,6 @@ public record RecordedMigration(
   }
 
   /** Whether this is the half on the source. */
-  @FormerName("isDeparture")
   public boolean isMigrateTo() {
     return Task.MIGRATE_TO.matches(result.operation());
   }
@@ -63,7 +59,6 @@ public record RecordedMigration(
   }
 
   /** Whether both {@code mayBeOnSource()} and {@code mayBeOnTarget()} are false. */
-  @FormerName("isOvertaken")
   public boolean isOutdated() {
     return !mayBeOnSource() && !mayBeOnTarget();
   }

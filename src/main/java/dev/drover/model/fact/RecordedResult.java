@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 import dev.drover.model.task.NamesTask;
@@ -40,13 +39,12 @@ import dev.drover.model.task.TaskRange;
  * @param interrupted whether Drover itself has recorded this failure to force a stop, for example
  *     after an interrupted operation
  */
-@FormerName("Happened")
 @InputFact(from = Stage.ASSESS)
 public record RecordedResult(
     int number,
-    @FormerName("track") String historyId,
+    String historyId,
     String resource,
-    @FormerName("failName") String failCountName,
+    String failCountName,
     String node,
     int order,
     @NamesTask(TaskRange.OPERATION) String operation,
@@ -54,10 +52,10 @@ public record RecordedResult(
     int status,
     int rc,
     int expected,
-    @FormerName("changed") long changedAt,
+    long changedAt,
     boolean lastFailure,
-    @FormerName("bundled") boolean inBundle,
-    @FormerName("affected") @NamesTask(TaskRange.OPERATION) String operationToRepeat,
+    boolean inBundle,
+    @NamesTask(TaskRange.OPERATION) String operationToRepeat,
     ParameterChange change,
     boolean interrupted) {
   /** Uses only the number, which is unique, because facts are looked up very often. */
@@ -67,13 +65,11 @@ public record RecordedResult(
   }
 
   /** Whether the agent returned the expected exit code. */
-  @FormerName("asExpected")
   public boolean endedAsExpected() {
     return rc == expected;
   }
 
   /** Whether the agent ran and returned an exit code that shows the state of the resource. */
-  @FormerName("isAnswer")
   public boolean hasExitCode() {
     return hasExitCode(operation, status);
   }
@@ -97,7 +93,6 @@ public record RecordedResult(
    * Whether it is a probe, outside of a bundle, whose agent is missing or has returned 2 (invalid
    * arguments) or 5 (not installed).
    */
-  @FormerName("isMasked")
   public boolean isUnrunnableProbe() {
     return isProbe() && !inBundle && (rc == 2 || rc == 5 || status == 7);
   }
@@ -119,7 +114,6 @@ public record RecordedResult(
     return changesState(operation);
   }
 
-  @FormerName("isAnswer")
   static boolean hasExitCode(String operation, int status) {
     return (status == 0 || status == 4) && changesState(operation);
   }

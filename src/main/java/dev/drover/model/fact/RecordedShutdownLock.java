@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
@@ -12,6 +11,5 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  * @param since the time of the shutdown in seconds since 1970
  */
-@FormerName("LockRecord")
 @InputFact(from = Stage.ASSESS)
 public record RecordedShutdownLock(String resource, String node, long since) {}

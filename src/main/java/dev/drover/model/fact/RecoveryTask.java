@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 import dev.drover.model.task.NamesTask;
@@ -13,7 +12,6 @@ import dev.drover.model.task.TaskRange;
  * @param node the node's id
  * @param task {@code stop} or {@code demote}
  */
-@FormerName("RecoverBy")
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record RecoveryTask(
     String resource, String node, @NamesTask(TaskRange.RELEASE) String task) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Role;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
@@ -13,6 +12,5 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  * @param role its role there
  */
-@FormerName("RunsOperations")
 @InternalFact(from = Stage.ACT)
 public record RecurringOperationsOn(String resource, String baseName, String node, Role role) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 import dev.drover.model.task.NamesTask;
@@ -14,7 +13,6 @@ import dev.drover.model.task.TaskRange;
  * @param operation the name of the operation to do again
  * @param intervalMs the interval in milliseconds; 0 if it does not recur
  */
-@FormerName("Redefined")
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record RedoOperation(
     String resource, @NamesTask(TaskRange.OPERATION) String operation, long intervalMs) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
@@ -12,6 +11,5 @@ import dev.drover.model.contract.Stage;
  * @param reconnectMs the interval in milliseconds before a reconnect after a failure; 0 to
  *     reconnect at once
  */
-@FormerName("Connection")
 @InputFact(from = Stage.ASSESS)
 public record RemoteConnection(String resource, String node, long reconnectMs) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  * @param fenced whether it was fenced after its connection was last up
  */
-@FormerName("RemoteReport")
 @InputFact(from = Stage.ASSESS)
 public record RemoteNodeReported(String node, boolean fenced) {}

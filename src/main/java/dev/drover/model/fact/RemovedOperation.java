@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource's id
  * @param result the recorded result
  */
-@FormerName("Obsolete")
 @InternalFact(from = Stage.ACT)
-public record RemovedOperation(String resource, @FormerName("happened") RecordedResult result) {}
+public record RemovedOperation(String resource, RecordedResult result) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource's id
  * @param requirement {@code nothing}, {@code quorum}, {@code fencing} or {@code unfencing}
  */
-@FormerName("Needs")
 @InternalFact(from = Stage.ASSESS)
-public record Requires(String resource, @FormerName("what") String requirement) {}
+public record Requires(String resource, String requirement) {}

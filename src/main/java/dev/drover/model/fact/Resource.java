@@ -1,7 +1,6 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.CheckOptions;
-import dev.drover.model.FormerName;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.RoleCommand;
 import dev.drover.model.contract.InputFact;
@@ -36,14 +35,14 @@ public record Resource(
     String baseName,
     ResourceKind kind,
     int instance,
-    @FormerName("failName") String failCountName,
+    String failCountName,
     String parent,
-    @FormerName("top") String outermost,
+    String outermost,
     String standard,
-    @FormerName("orphan") boolean removed,
+    boolean removed,
     boolean anonymous,
     boolean promotable,
-    @FormerName("remote") boolean remoteConnection,
+    boolean remoteConnection,
     Map<String, String> options)
     implements HasOptions {
   /** Begins the options that hold the settings of health checks. */

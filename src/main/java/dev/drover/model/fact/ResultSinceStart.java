@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,6 +10,5 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource's id
  * @param result the recorded result
  */
-@FormerName("CurrentRecord")
 @InputFact(from = Stage.ACT)
-public record ResultSinceStart(String resource, @FormerName("happened") RecordedResult result) {}
+public record ResultSinceStart(String resource, RecordedResult result) {}

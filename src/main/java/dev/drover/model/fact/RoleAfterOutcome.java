@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Role;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
@@ -13,7 +12,6 @@ import dev.drover.model.contract.Stage;
  * @param role the role
  * @param clears which earlier failures these results end
  */
-@FormerName("AnswerEffect")
 @ConcludedFact(from = Stage.ASSESS, until = Stage.ASSESS)
 public record RoleAfterOutcome(
-    @FormerName("answer") OperationResultCodes outcome, Role role, RoleAfterResult.Clears clears) {}
+    OperationResultCodes outcome, Role role, RoleAfterResult.Clears clears) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Role;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
@@ -14,12 +13,11 @@ import dev.drover.model.contract.Stage;
  * @param minimum whether a higher role that is already known is kept
  * @param clears which earlier failures it ends
  */
-@FormerName("Effect")
 @ConcludedFact(from = Stage.ASSESS, until = Stage.ASSESS)
 public record RoleAfterResult(
-    @FormerName("happened") RecordedResult result,
+    RecordedResult result,
     Role role,
-    @FormerName("atLeast") boolean minimum,
+    boolean minimum,
     Clears clears) {
   /**
    * Says which earlier failures a result ends. It never ends a failure with a lasting {@link

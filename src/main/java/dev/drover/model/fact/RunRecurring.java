@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,6 +10,5 @@ import dev.drover.model.contract.Stage;
  * @param operation the operation
  * @param node the node's id
  */
-@FormerName("Repeat")
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record RunRecurring(String resource, Operation operation, String node) {}

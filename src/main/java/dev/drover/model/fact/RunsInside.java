@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource that runs inside
  * @param launcher the resource around it
  */
-@FormerName("Launched")
 @InputFact(from = Stage.ASSESS)
 public record RunsInside(String resource, String launcher) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Score;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
@@ -12,6 +11,5 @@ import dev.drover.model.contract.Stage;
  * @param score the score; ±1 000 000 is ±INFINITY
  * @param reason the reason as reports and explanations show it
  */
-@FormerName("Everywhere")
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
 public record ScoreOnAllNodes(String resource, Score score, String reason) implements HasReason {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  * @param withinMs the time in milliseconds from the expiry of the lease until the reset is certain
  */
-@FormerName("ResetsItself")
 @InputFact(from = Stage.ASSESS)
 public record SelfFencingNode(String node, long withinMs) {}

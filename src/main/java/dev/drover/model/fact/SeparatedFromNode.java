@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Role;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param nodeAttribute the attribute whose value both nodes must not share; {@code #uname} for the
  *     node itself
  */
-@FormerName("KeptOut")
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
 public record SeparatedFromNode(
     String resource, @Nullable Role role, String node, String nodeAttribute) {}

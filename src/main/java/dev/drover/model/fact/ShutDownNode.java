@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -9,6 +8,5 @@ import dev.drover.model.contract.Stage;
  *
  * @param node the node's id
  */
-@FormerName("Shutdown")
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record ShutDownNode(String node) {}

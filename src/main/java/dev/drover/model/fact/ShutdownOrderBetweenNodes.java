@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  * @param first the node that goes first
  * @param next the node that goes later
  */
-@FormerName("NodeOrder")
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record ShutdownOrderBetweenNodes(String first, String next) {}

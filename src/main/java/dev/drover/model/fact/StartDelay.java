@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  * @param operation the operation
  * @param millis the delay in milliseconds, 0 or more
  */
-@FormerName("Waits")
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record StartDelay(Operation operation, long millis) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
@@ -12,7 +11,6 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource's id
  * @param reason the reason as reports and explanations show it
  */
-@FormerName("Withheld")
 @InputFact(from = Stage.ORDER)
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record StartNotAllowed(String resource, String reason) implements HasReason {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 import java.util.Set;
@@ -21,5 +20,5 @@ import java.util.Set;
 public record StateUnknown(
     String resource,
     String node,
-    @FormerName("entirely") boolean forAllInstances,
+    boolean forAllInstances,
     Set<String> names) {}

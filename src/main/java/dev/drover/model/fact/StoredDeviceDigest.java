@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -12,10 +11,9 @@ import dev.drover.model.contract.Stage;
  * @param allDigest the digest of all parameters
  * @param publicDigest the digest without private parameters
  */
-@FormerName("Remembered")
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record StoredDeviceDigest(
     String node,
     String device,
-    @FormerName("all") String allDigest,
-    @FormerName("secure") String publicDigest) {}
+    String allDigest,
+    String publicDigest) {}

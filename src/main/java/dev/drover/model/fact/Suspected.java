@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,9 +10,8 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  * @param hasLeft whether it left the cluster, so that {@code priority-fencing-delay} applies
  */
-@FormerName("Suspect")
 @InternalFact(from = Stage.ASSESS)
-public record Suspected(String node, String reason, @FormerName("lost") boolean hasLeft) {
+public record Suspected(String node, String reason, boolean hasLeft) {
   /** The node has not left the cluster. */
   public static Suspected because(String node, String reason) {
     return new Suspected(node, reason, false);

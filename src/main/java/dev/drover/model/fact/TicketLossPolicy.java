@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,6 +9,5 @@ import dev.drover.model.contract.Stage;
  * @param need the ticket requirement
  * @param policy {@code stop}, {@code demote}, {@code fence} or {@code freeze}
  */
-@FormerName("LossPolicy")
 @InternalFact(from = Stage.ASSESS)
 public record TicketLossPolicy(TicketNeed need, String policy) {}

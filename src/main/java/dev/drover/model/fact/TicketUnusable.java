@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,9 +9,8 @@ import dev.drover.model.contract.Stage;
  * @param ticket the ticket's id
  * @param revoked whether it is revoked; otherwise it is in standby
  */
-@FormerName("TicketMissing")
 @InternalFact(from = Stage.ASSESS)
-public record TicketUnusable(String ticket, @FormerName("lost") boolean revoked) {
+public record TicketUnusable(String ticket, boolean revoked) {
   public static TicketUnusable byRevocation(String ticket) {
     return new TicketUnusable(ticket, true);
   }

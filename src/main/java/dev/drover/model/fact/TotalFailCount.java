@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.Score;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
@@ -13,7 +12,6 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  * @param count the number of failures
  */
-@FormerName("FailureTotal")
 @InternalFact(from = Stage.SCORE)
 public record TotalFailCount(String resource, String node, int count) {
   /** Whether the count has reached {@code INFINITY}. */

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -22,8 +21,8 @@ import dev.drover.model.contract.Stage;
 public record Unclean(
     String node,
     String reason,
-    @FormerName("rank") int reasonRank,
-    @FormerName("lost") boolean hasLeft,
+    int reasonRank,
+    boolean hasLeft,
     int historyPosition) {
   /** Makes a node unclean for a reason that is not in a history. */
   public Unclean(String node, String reason, int reasonRank, boolean hasLeft) {

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -14,10 +13,9 @@ import dev.drover.model.contract.Stage;
  * @param afterMigration whether a live migration left it there or it is a {@link ForeignCopy}, so
  *     that the stop does not affect the resource on other nodes
  */
-@FormerName("ForcedStop")
 @ConcludedFact(from = Stage.ASSESS, until = Stage.EXECUTE)
 public record UnconditionalStop(
-    String resource, String node, @FormerName("leftover") boolean afterMigration) {
+    String resource, String node, boolean afterMigration) {
   /** The stop affects the resource on other nodes, too. */
   public static UnconditionalStop of(String resource, String node) {
     return new UnconditionalStop(resource, node, false);

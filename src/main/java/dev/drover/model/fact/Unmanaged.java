@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -13,7 +12,7 @@ import dev.drover.model.contract.Stage;
  */
 @InternalFact(from = Stage.ASSESS)
 public record Unmanaged(
-    String resource, String baseName, @FormerName("maintenance") boolean byMaintenance) {
+    String resource, String baseName, boolean byMaintenance) {
   /** Maintenance is not the reason. */
   public static Unmanaged of(String resource, String baseName) {
     return new Unmanaged(resource, baseName, false);

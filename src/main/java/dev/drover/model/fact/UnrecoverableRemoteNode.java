@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,7 +10,6 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  * @param reasonRank as in {@link Unclean}
  */
-@FormerName("Abandoned")
 @InternalFact(from = Stage.ACT)
 public record UnrecoverableRemoteNode(
-    String node, String reason, @FormerName("rank") int reasonRank) {}
+    String node, String reason, int reasonRank) {}

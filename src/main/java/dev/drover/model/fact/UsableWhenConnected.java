@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -9,6 +8,5 @@ import dev.drover.model.contract.Stage;
  *
  * @param node the node's id
  */
-@FormerName("Reachable")
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
 public record UsableWhenConnected(String node) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Optional;
@@ -9,7 +8,6 @@ import java.util.regex.Pattern;
 /**
  * Parses values that people write: booleans in all their spellings, and numbers with a fallback.
  */
-@FormerName("Words")
 public final class ValueParser {
   /** The exponent is limited, so that no text makes a conversion slow. */
   private static final Pattern DECIMAL =
@@ -21,7 +19,6 @@ public final class ValueParser {
   private ValueParser() {}
 
   /** Reads a boolean in any spelling that Pacemaker accepts; empty for any other text. */
-  @FormerName("truth")
   public static Optional<Boolean> parseBoolean(String value) {
     return switch (value.strip().toLowerCase(Locale.ROOT)) {
       case "true", "yes", "on", "y", "1" -> Optional.of(true);
@@ -62,7 +59,6 @@ public final class ValueParser {
   }
 
   /** Reads a whole number; returns the fallback for any other text. */
-  @FormerName("number")
   public static long parseLong(String value, long fallback) {
     if (value.isEmpty() || Character.isLetter(value.charAt(0))) {
       // most values are no numbers, and throwing an exception for each would be slow

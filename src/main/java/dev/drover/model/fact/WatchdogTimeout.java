@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,7 +9,6 @@ import dev.drover.model.contract.Stage;
  *
  * @param millis the time in milliseconds; below 0 for as long as the watchdog needs
  */
-@FormerName("WatchdogTime")
 @ConcludedFact(from = Stage.EXECUTE, until = Stage.EXECUTE)
 public record WatchdogTimeout(long millis) {
   /** Fencing waits as long as the watchdog needs. */

@@ -1,5 +1,10 @@
 package dev.drover.rules.check;
 
+import dev.drover.rules.source.PolicyManifest;
+import dev.drover.rules.source.StoredRules;
+import dev.drover.rules.migration.RuleMigration;
+import dev.drover.rules.RuleDirectory;
+import java.util.Set;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.rules.compiler.SuspiciousRuleFinder;
@@ -9,7 +14,6 @@ import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.ReplacedRules;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.SafetyRules;
-import dev.drover.rules.upgrade.CompatibilityNotices;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,12 +33,12 @@ public record LikelyMistakes(List<RuleProblem> inRules, List<String> ofDirectory
    */
   public static LikelyMistakes find(Path folder, Map<String, String> unsaved) {
     RuleFolder builtIn = BuiltInRules.read();
-    RuleFolder rules = RuleFolder.readAccepted(folder, unsaved);
+    RuleFolder rules = RuleDirectory.readLeniently(folder, unsaved);
     return new LikelyMistakes(
         SuspiciousRuleFinder.of(builtIn).find(rules),
         Policy.read(folder, unsaved)
             .map(policy -> checkManifest(policy, builtIn))
-            .orElseGet(() -> checkCopy(rules, builtIn)));
+            .orElseGet(() -> checkCopy(RuleFolder.readWholeCopy(folder).withTexts(unsaved), builtIn)));
   }
 
   /** Returns all warnings as text. */
@@ -46,27 +50,29 @@ public record LikelyMistakes(List<RuleProblem> inRules, List<String> ofDirectory
   private static List<String> checkManifest(Policy policy, RuleFolder builtIn) {
     List<String> warnings =
         new ArrayList<>(new SafetyRules(builtIn).describeRisks(policy.manifest()));
-    for (ClusterProblem changed : ReplacedRules.findChanged(policy, builtIn)) {
+    Set<String> upgraded = RuleMigration.findUpgradedRules(policy);
+    for (ClusterProblem changed : ReplacedRules.findChanged(policy, builtIn, upgraded)) {
       warnings.add(
           "%s: %s%nhint: %s"
               .formatted(
                   policy.manifest().displayPath(), changed.cause(), changed.remedy().advice()));
     }
-    warnings.addAll(CompatibilityNotices.describe(policy.manifest()));
     return warnings;
   }
 
-  private static List<String> checkCopy(RuleFolder rules, RuleFolder builtIn) {
-    if (!rules.hasAllStages()) {
+  /** Warns of each safety rule that was deleted from a whole copy. */
+  private static List<String> checkCopy(RuleFolder copy, RuleFolder builtIn) {
+    if (!copy.hasAllStages()) {
       return List.of();
     }
-    String folder = rules.path().toString();
-    return new SafetyRules(builtIn)
-        .findGaps(rules).stream()
-            .map(
-                gaps ->
-                    "%s %s%nhint: run `drover policy upgrade %s` to convert it to a policy"
-                        .formatted(folder, gaps.describe(), ShellCommand.quote(folder)))
-            .toList();
+    StoredRules converted = RuleMigration.migrate(new StoredRules(copy.textsByName())).rules();
+    return converted.policy().stream()
+        .flatMap(policy -> new SafetyRules(builtIn).findEntries(policy.manifest()).stream())
+        .filter(entry -> entry.change() == PolicyManifest.Change.DISABLE)
+        .map(
+            entry ->
+                "%s lacks the safety rule `%s`, so a service may run twice%nhint: add the rule that `drover rules show %s` prints"
+                    .formatted(copy.path(), entry.rule(), ShellCommand.quote(entry.rule())))
+        .toList();
   }
 }

@@ -1,21 +1,19 @@
 package dev.drover.rules.check;
 
+import dev.drover.rules.compiler.ShadowedFacts;
+import dev.drover.rules.RuleDirectory;
 import dev.drover.rules.RuleEngine;
-import dev.drover.rules.compiler.RuleCompiler;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.RuleCatalogue;
-import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleNotice;
-import dev.drover.rules.upgrade.CompatibilityNotices;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /**
  * The result of checking a directory whose rules compile.
  *
- * @param notices what the rules have from an earlier release
+ * @param notices the declared facts whose names an upgrade has given to built-in ones
  */
 public record RuleCheck(
     RuleCatalogue catalogue, List<RuleNotice> notices, LikelyMistakes warnings) {
@@ -26,14 +24,9 @@ public record RuleCheck(
    * @throws InvalidRulesException if the rules have errors
    */
   public static RuleCheck run(Path folder, Map<String, String> unsaved) {
-    RuleFolder rules = RuleFolder.read(folder, unsaved);
-    RuleEngine engine = RuleEngine.load(rules);
+    RuleEngine engine = RuleEngine.loadUnsaved(folder, unsaved);
     engine.openSession().close();
-    List<RuleNotice> notices = new ArrayList<>();
-    if (!engine.renamingNotices().isEmpty()) {
-      notices.addAll(RuleCompiler.findFormerNames(rules));
-    }
-    notices.addAll(CompatibilityNotices.find(rules));
+    List<RuleNotice> notices = ShadowedFacts.describe(RuleDirectory.read(folder, unsaved));
     return new RuleCheck(engine.catalogue(), notices, LikelyMistakes.find(folder, unsaved));
   }
 }

@@ -13,8 +13,11 @@ import java.util.regex.Pattern;
  * <p>All names are binary names with dots.
  */
 final class AllowedReferences {
+  /** The packages of facts. The second has those that only a migrated policy imports. */
+  static final String FACT_PACKAGES = "dev\\.drover\\.(?:model|rules\\.migration\\.fact)\\..+";
+
   private static final Pattern FACT_CLASSES =
-      Pattern.compile("dev\\.drover\\.(?:model|policy)\\..+");
+      Pattern.compile(FACT_PACKAGES + "|dev\\.drover\\.policy\\..+");
 
   private static final Pattern PLAIN_VALUES =
       Pattern.compile(

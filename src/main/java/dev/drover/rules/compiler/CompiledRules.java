@@ -18,15 +18,13 @@ import java.util.zip.CRC32;
  * @param modelClasses the names of the classes that describe the rules to Drools
  * @param classes the bytes of each class by its binary name
  * @param ruleNames the names of the rules in each compiled part, by the key of the part
- * @param renamingNotices a message for each name of an earlier release that the rules use
  */
 public record CompiledRules(
     List<String> modelClasses,
     Map<String, byte[]> classes,
-    Map<String, List<String>> ruleNames,
-    List<String> renamingNotices) {
+    Map<String, List<String>> ruleNames) {
   public static final CompiledRules NONE =
-      new CompiledRules(List.of(), Map.of(), Map.of(), List.of());
+      new CompiledRules(List.of(), Map.of(), Map.of());
 
   private static final int MAX_COUNT = 1_000_000;
 
@@ -45,7 +43,6 @@ public record CompiledRules(
       out.writeInt(type.getValue().length);
       out.write(type.getValue());
     }
-    writeLines(out, renamingNotices);
     ByteArrayOutputStream whole = new ByteArrayOutputStream();
     new DataOutputStream(whole).writeLong(checksum(body.toByteArray()));
     body.writeTo(whole);
@@ -75,7 +72,7 @@ public record CompiledRules(
       String name = in.readUTF();
       classes.put(name, in.readNBytes(in.readInt()));
     }
-    return new CompiledRules(models, classes, ruleNames, readLines(in));
+    return new CompiledRules(models, classes, ruleNames);
   }
 
   /** Reads only the keys of the parts from the result of {@link #toBytes}, without a check. */

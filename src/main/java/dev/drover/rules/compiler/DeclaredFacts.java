@@ -37,13 +37,11 @@ final class DeclaredFacts {
           "Score", "Ldev/drover/model/Score;");
 
   private final FactVocabulary model;
-  private final FormerFactNames formerNames;
   private final List<RuleProblem> problems;
   private final Map<String, byte[]> classes = new LinkedHashMap<>();
 
   private DeclaredFacts(FactVocabulary model, List<RuleProblem> problems) {
     this.model = model;
-    this.formerNames = model.formerNames();
     this.problems = problems;
   }
 
@@ -74,8 +72,8 @@ final class DeclaredFacts {
         ShadowedFacts.rename(folder).files().stream().map(DeclaredFacts::removeFrom).toList());
   }
 
-  private static RuleFile removeFrom(RuleFile file) {
-
+  /** Returns a file with spaces in place of its declarations. */
+  static RuleFile removeFrom(RuleFile file) {
     StringBuilder text = new StringBuilder(file.text());
     for (MatchResult found : declarations(file).toList()) {
       String code = text.substring(found.start(), found.end());
@@ -96,7 +94,7 @@ final class DeclaredFacts {
     String className = RuleCompiler.DRL_PACKAGE + "." + name;
     if (!Character.isUpperCase(name.charAt(0))) {
       report(file, declaration.start(1), name, "a name that begins with a capital letter");
-    } else if (model.typeNames().contains(name) || formerNames.contains(name)) {
+    } else if (model.typeNames().contains(name)) {
       report(file, declaration.start(1), name, "a name that no built-in fact has");
     } else if (classes.containsKey(className)) {
       report(file, declaration.start(1), name, "one declaration of each fact");

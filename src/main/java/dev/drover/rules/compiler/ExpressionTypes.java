@@ -83,9 +83,8 @@ final class ExpressionTypes {
     if (owner == null) {
       return null;
     }
-    String current = FormerFactNames.currentMember(owner, name).orElse(name);
     return Stream.of(owner.getMethods())
-        .filter(each -> each.getName().equals(current) && each.getParameterCount() == 0)
+        .filter(each -> each.getName().equals(name) && each.getParameterCount() == 0)
         .findFirst()
         .orElse(null);
   }
@@ -208,9 +207,7 @@ final class ExpressionTypes {
         return types.size() == 1 ? types.get(0) : null;
       }
     }
-    return FormerFactNames.currentMember(owner, name)
-        .map(current -> memberType(owner, current, arguments))
-        .orElse(null);
+    return null;
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.drover.rules.compiler;
 
+import java.util.Collection;
 import dev.drover.rules.source.RuleFolder;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -26,8 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the facts and members that rules can use. It serves to explain wrong names, to translate
- * former ones, and to complete names in an editor.
+ * Lists the facts and members that rules can use. It serves to explain wrong names,
+ * and to complete names in an editor.
  */
 public final class FactVocabulary {
   private static final String MODEL_FOLDER = "dev/drover/model";
@@ -41,7 +42,6 @@ public final class FactVocabulary {
   private final Map<String, String> classes;
 
   private final ClassLoader classLoader;
-  private @Nullable FormerFactNames formerNames;
 
   private FactVocabulary(Map<String, String> classes, ClassLoader classLoader) {
     this.classes = classes;
@@ -49,7 +49,7 @@ public final class FactVocabulary {
   }
 
   /** Lists the classes of the model; the vocabulary is empty if they cannot be listed. */
-  static synchronized FactVocabulary ofModel() {
+  public static synchronized FactVocabulary ofModel() {
     if (model == null || model.classes.isEmpty()) {
       model = ofModel(FactVocabulary.class.getClassLoader());
     }
@@ -91,12 +91,11 @@ public final class FactVocabulary {
     return new FactVocabulary(all, new RuleClassLoader(declaredFacts, classLoader));
   }
 
-  /** Returns the names that earlier releases used. The first call inspects every class. */
-  synchronized FormerFactNames formerNames() {
-    if (formerNames == null) {
-      formerNames = new FormerFactNames(this);
-    }
-    return formerNames;
+  /** Returns a vocabulary that also contains some types outside the model. */
+  public FactVocabulary withTypes(Collection<Class<?>> types) {
+    Map<String, String> all = new TreeMap<>(classes);
+    types.forEach(type -> all.putIfAbsent(type.getSimpleName(), type.getName()));
+    return new FactVocabulary(all, classLoader);
   }
 
   /** Returns a class loader that finds all facts. */

@@ -75,7 +75,7 @@ public final class PackagedOutlines {
     FactVocabulary model = FactVocabulary.ofModel();
     List<RuleOutline> outlines = new ArrayList<>();
     RuleCompiler.forEachFile(
-        RuleCompiler.translate(folder, new ArrayList<>()),
+        RuleCompiler.translate(folder),
         (file, parsed) -> outlines.addAll(RuleOutline.read(file, parsed, model)));
     return outlines;
   }

@@ -3,14 +3,12 @@ package dev.drover.rules.compiler;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.drover.format.Prose;
-import dev.drover.rules.compiler.FormerNameReplacer.FormerNameUse;
 import dev.drover.rules.compiler.RuleParts.Part;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
-import dev.drover.rules.source.RuleNotice;
 import dev.drover.rules.source.TaskConstants;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -154,10 +152,9 @@ public final class RuleCompiler {
       Strictness strictness,
       String artifact,
       List<RuleProblem> problems) {
-    List<FormerNameUse> formerNameUses = new ArrayList<>();
     Map<String, byte[]> declaredFacts = parts.declaredFacts();
     FactVocabulary vocabulary = FactVocabulary.ofModel().with(declaredFacts);
-    RuleFolder folder = translate(parts.reduceTo(selected), formerNameUses);
+    RuleFolder folder = translate(parts.reduceTo(selected));
     List<DescrResource> files = parseAndCheck(parts, folder, vocabulary, strictness);
     Map<String, List<String>> ruleNames = findRuleNames(selected, keyOf, files);
     List<String> errors = new ArrayList<>();
@@ -174,11 +171,7 @@ public final class RuleCompiler {
             : CompilerErrorLocator.findProblems(folder, vocabulary, errors));
     Map<String, byte[]> classes = new TreeMap<>(rules.classes());
     classes.putAll(declaredFacts);
-    return new CompiledRules(
-        rules.modelClasses(),
-        classes,
-        ruleNames,
-        formerNameUses.stream().map(FormerNameUse::toString).toList());
+    return new CompiledRules(rules.modelClasses(), classes, ruleNames);
   }
 
   /**
@@ -224,20 +217,6 @@ public final class RuleCompiler {
     return names;
   }
 
-  /** Returns a message for each name of an earlier release in some parts of a directory. */
-  public static List<String> findRenamingNotices(RuleParts parts, List<Part> selected) {
-    List<FormerNameUse> uses = new ArrayList<>();
-    translate(parts.reduceTo(selected), uses);
-    return uses.stream().map(FormerNameUse::toString).toList();
-  }
-
-  /** Returns a notice for each name of an earlier release in a directory. */
-  public static List<RuleNotice> findFormerNames(RuleFolder folder) {
-    List<FormerNameUse> uses = new ArrayList<>();
-    translate(folder, uses);
-    return uses.stream().map(FormerNameUse::toNotice).toList();
-  }
-
   /**
    * Checks the number of rules, and that their names are unique.
    *
@@ -254,14 +233,9 @@ public final class RuleCompiler {
     }
   }
 
-  /**
-   * Replaces the former names of facts by the current ones and the constants of tasks by their
-   * texts, and removes the declarations of facts.
-   *
-   * @param formerNameUses receives each name that was replaced
-   */
-  static RuleFolder translate(RuleFolder folder, List<FormerNameUse> formerNameUses) {
-    RuleFolder current = CurrentFactNames.applyTo(DeclaredFacts.removeFrom(folder), formerNameUses);
+  /** Replaces the constants of tasks by their texts, and removes the declarations of facts. */
+  static RuleFolder translate(RuleFolder folder) {
+    RuleFolder current = DeclaredFacts.removeFrom(folder);
     return new RuleFolder(
         current.path(),
         current.files().stream()
@@ -392,7 +366,7 @@ public final class RuleCompiler {
     Stream.of(result.getErrors()).map(CompilationProblem::getMessage).forEach(errors::add);
     Map<String, byte[]> classes = new TreeMap<>();
     compiled.getMap().forEach((path, bytes) -> classes.put(path.asClassName(), bytes));
-    return new CompiledRules(List.copyOf(model.getModelFiles()), classes, Map.of(), List.of());
+    return new CompiledRules(List.copyOf(model.getModelFiles()), classes, Map.of());
   }
 
   /** Parses a file; returns null and adds to {@code problems} if that fails. */

@@ -65,7 +65,7 @@ public final class RuleWeights {
     List<RuleProblem> problems = new ArrayList<>();
     FactVocabulary vocabulary =
         FactVocabulary.ofModel().with(DeclaredFacts.compile(folder, problems));
-    RuleFolder current = RuleCompiler.translate(folder, new ArrayList<>());
+    RuleFolder current = RuleCompiler.translate(folder);
     List<RuleOutline> rules = new ArrayList<>();
     RuleCompiler.forEachFile(
         current,

@@ -1,7 +1,7 @@
 package dev.drover.rules.compiler;
 
+import dev.drover.rules.source.RuleFingerprint;
 import dev.drover.rules.source.BuiltInRules;
-import dev.drover.rules.source.Release;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
@@ -27,7 +27,7 @@ public final class ShadowedFacts {
   /** A prefix, so that an expectation that quotes the fact still matches. */
   private static final String PREFIX = "Own";
 
-  /** Lists the types of the first release. No valid rules have ever declared one of them. */
+  /** Lists the types that have always existed, so that no valid rules declare one of them. */
   private static final String RESERVED_NAMES = "first-fact-names.txt";
 
   private static final Pattern UNQUALIFIED_NAME = Pattern.compile("(?<![\\w$.])[A-Z]\\w*");
@@ -108,27 +108,29 @@ public final class ShadowedFacts {
   }
 
   private static String identity(RuleDescription rule) {
-    return rule.currentName() + " " + Release.fingerprint(rule);
+    return rule.name() + " " + RuleFingerprint.of(rule);
+  }
+
+  /** Returns the names of all declared facts, as they are written. */
+  public static Set<String> findDeclaredNames(RuleFolder folder) {
+    return folder.files().stream()
+        .flatMap(DeclaredFacts::declarations)
+        .map(found -> found.group(1))
+        .collect(Collectors.toSet());
   }
 
   private static Map<String, String> findNewNames(RuleFolder folder) {
-    Set<String> declared =
-        folder.files().stream()
-            .flatMap(DeclaredFacts::declarations)
-            .map(found -> found.group(1))
-            .collect(Collectors.toSet());
+    Set<String> declared = findDeclaredNames(folder);
     Map<String, String> newNames = new TreeMap<>();
     if (declared.isEmpty()) {
       return newNames;
     }
     FactVocabulary model = FactVocabulary.ofModel();
-    FormerFactNames former = model.formerNames();
     List<String> reserved = RuleResources.read(RESERVED_NAMES).lines().toList();
     for (String name : declared.stream().sorted().toList()) {
-      if ((model.typeNames().contains(name) || former.contains(name)) && !reserved.contains(name)) {
+      if (model.typeNames().contains(name) && !reserved.contains(name)) {
         String newName = PREFIX + name;
         while (model.typeNames().contains(newName)
-            || former.contains(newName)
             || declared.contains(newName)
             || newNames.containsValue(newName)) {
           newName = PREFIX + newName;

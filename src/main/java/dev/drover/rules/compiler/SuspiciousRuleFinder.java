@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,10 +53,7 @@ public final class SuspiciousRuleFinder {
     rules.forEach(rule -> problems.addAll(SwappedArgumentCheck.check(rule)));
     rules.forEach(rule -> problems.addAll(DurationAsTimeCheck.check(rule)));
     Set<String> builtInNames =
-        Stream.concat(
-                shippedRules.stream().map(RuleOutline::name),
-                FormerNameFormatter.formerRuleNames().stream())
-            .collect(Collectors.toSet());
+        shippedRules.stream().map(RuleOutline::name).collect(Collectors.toSet());
     problems.addAll(CompetingRulesCheck.check(rules, builtInNames));
     List<RuleOutline> own =
         rules.stream().filter(rule -> !builtInNames.contains(rule.name())).toList();
@@ -117,7 +113,7 @@ public final class SuspiciousRuleFinder {
       RuleFolder folder, FactVocabulary vocabulary, List<RuleProblem> problems) {
     List<RuleOutline> outlines = new ArrayList<>();
     RuleCompiler.forEachFile(
-        RuleCompiler.translate(folder, new ArrayList<>()),
+        RuleCompiler.translate(folder),
         (file, parsed) -> {
           problems.addAll(OptionCheck.check(file, parsed, vocabulary));
           problems.addAll(TextOrderCheck.check(file, parsed, vocabulary));

@@ -13,7 +13,6 @@ import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.example.FactReader.WrittenFact;
 import dev.drover.rules.example.RuleExample.Case;
-import dev.drover.rules.source.FormerRuleNames;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import java.nio.file.Path;
@@ -94,11 +93,7 @@ public final class ExampleReader {
   }
 
   private RuleDescription findRule(String name, Entry entry) throws InputException {
-    RuleDescription rule =
-        catalogue
-            .find(name)
-            .or(() -> catalogue.find(FormerRuleNames.currentName(name)))
-            .orElse(null);
+    RuleDescription rule = catalogue.find(name).orElse(null);
     if (rule == null) {
       List<String> names = catalogue.rules().stream().map(RuleDescription::name).toList();
       throw problems.invalid(

@@ -29,12 +29,11 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
     return parse(PackagedText.read(FactCatalogue.class, "/" + RESOURCE));
   }
 
-  /** The fact of that name, or of that name in an earlier release. */
+  /** Finds a fact by its name. */
   public Optional<FactDescription> find(String name) {
     return facts.stream()
         .filter(fact -> fact.name().equals(name))
-        .findFirst()
-        .or(() -> facts.stream().filter(fact -> fact.former().equals(name)).findFirst());
+        .findFirst();
   }
 
   /** The named values that the fields of a fact can have. */
@@ -58,10 +57,10 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
           fields = new ArrayList<>();
           factories = new ArrayList<>();
           methods = new ArrayList<>();
-          FactContract contract = new FactContract(cells[4], cells[5], cells[6]);
+          FactContract contract = new FactContract(cells[3], cells[4], cells[5]);
           facts.add(
               new FactDescription(
-                  cells[1], cells[2], cells[3], contract, fields, factories, methods));
+                  cells[1], cells[2], contract, fields, factories, methods));
         }
         case FIELD -> fields.add(new FactDescription.Field(cells[1], cells[2], cells[3]));
         case FACTORY -> factories.add(new FactDescription.Factory(cells[1], cells[2], cells[3]));
@@ -87,7 +86,6 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
           text,
           FACT,
           fact.name(),
-          fact.former(),
           fact.meaning(),
           contract.knownFrom(),
           contract.insertedFor(),
@@ -118,12 +116,10 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
   /**
    * One fact that rules can match or conclude.
    *
-   * @param former the name that it had in an earlier release; empty if it had none
    * @param meaning a sentence or more
    */
   public record FactDescription(
       String name,
-      String former,
       String meaning,
       FactContract contract,
       List<Field> fields,

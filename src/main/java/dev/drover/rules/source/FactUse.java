@@ -14,10 +14,9 @@ import java.util.regex.Pattern;
  * @param readBy the rules whose conditions name it
  */
 public record FactUse(List<RuleDescription> concludedBy, List<RuleDescription> readBy) {
-  /** Finds the rules that name a fact, by its name of today or its former one. */
+  /** Finds the rules that name a fact. */
   public static FactUse of(FactDescription fact, RuleCatalogue catalogue) {
-    String names = fact.former().isEmpty() ? fact.name() : fact.name() + "|" + fact.former();
-    return find(names, catalogue);
+    return find(fact.name(), catalogue);
   }
 
   /** Finds the rules that name a fact which they declare themselves. */

@@ -75,15 +75,6 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
     for (RuleFile file : builtIn.files()) {
       files.add(changes.isEmpty() ? file : RuleCatalogue.withoutRules(file, changes::containsKey));
     }
-    files.addAll(
-        RetiredRules.remaindersOf(
-            manifest.entries().stream()
-                .map(Entry::currentName)
-                .filter(
-                    name ->
-                        RetiredRules.ownSuccessorsOf(name).stream().anyMatch(changes::containsKey))
-                .toList()));
-    files.addAll(RetiredRules.aliasesFor(ownRules.files()));
     for (RuleFile file : ownRules.files()) {
       String text =
           RuleCatalogue.withEditedRules(
@@ -112,12 +103,7 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
     problems.forEach(warnings);
     RuleCatalogue known = RuleCatalogue.of(builtIn);
     List<Entry> entries =
-        manifest.entries().stream()
-            .filter(
-                entry ->
-                    RetiredRules.contains(entry.currentName())
-                        || !findRules(entry, known).isEmpty())
-            .toList();
+        manifest.entries().stream().filter(entry -> !findRules(entry, known).isEmpty()).toList();
     List<RuleFile> files =
         merged.files().stream()
             .filter(file -> file.name().startsWith(FILE_PREFIX))
@@ -134,22 +120,19 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
         new RuleFolder(ownRules.path(), files));
   }
 
-  /** Returns what the manifest does with each built-in rule, by the rule's current name. */
+  /** Returns what the manifest does with each built-in rule, by the rule's name. */
   private Map<String, Change> findChanges(
       RuleCatalogue builtIn, List<RuleDescription> own, Consumer<RuleProblem> problems) {
     Set<String> ownNames =
-        own.stream().map(RuleDescription::currentName).collect(Collectors.toSet());
+        own.stream().map(RuleDescription::name).collect(Collectors.toSet());
     Map<String, Change> changes = new HashMap<>();
-    Set<String> listed = new HashSet<>();
     for (Entry entry : manifest.entries()) {
-      String name = entry.currentName();
+      String name = entry.rule();
       List<String> names = findRules(entry, builtIn);
-      // Several retired rules may have the same successor.
-      List<String> meant = RetiredRules.contains(name) ? List.of(name) : names;
-      if (names.isEmpty() && !RetiredRules.contains(name)) {
+      if (names.isEmpty()) {
         problems.accept(
             manifest.problemAt(entry, "the name of a built-in rule", suggestName(name, builtIn)));
-      } else if (meant.stream().anyMatch(listed::contains)) {
+      } else if (names.stream().anyMatch(changes::containsKey)) {
         problems.accept(manifest.problemAt(entry, "each rule once", "remove one of its entries"));
       } else if (entry.change() == Change.REPLACE && !ownNames.contains(name)) {
         problems.accept(
@@ -159,29 +142,19 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
                 "copy the rule that `drover rules show %s` prints to a file of the policy, or list the name under `disable`"
                     .formatted(ShellCommand.quote(name))));
       } else {
-        listed.addAll(meant);
-        for (String rule : names) {
-          if (meant.contains(rule) || !changes.containsKey(rule)) {
-            changes.put(rule, entry.change());
-          }
-        }
+        names.forEach(rule -> changes.put(rule, entry.change()));
       }
     }
     return changes;
   }
 
-  /**
-   * Returns the built-in rules of an entry: one by its name, the successors of a retired one, or
-   * all of a disabled check. The built-in rules of a recording may be those of an earlier release.
-   */
+  /** Returns the built-in rules of an entry: one by its name, or all of a disabled check. */
   private static List<String> findRules(Entry entry, RuleCatalogue builtIn) {
-    String name = entry.currentName();
-    List<String> successors = RetiredRules.ownSuccessorsOf(name);
+    String name = entry.rule();
     return builtIn.rules().stream()
         .filter(
             rule ->
-                rule.currentName().equals(name)
-                    || successors.contains(rule.name())
+                rule.name().equals(name)
                     || (entry.change() == Change.DISABLE && rule.checkIds().contains(name)))
         .map(RuleDescription::name)
         .toList();
@@ -209,8 +182,8 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
       Consumer<RuleProblem> problems) {
     List<RuleDescription> clashes =
         own.stream()
-            .filter(rule -> builtInNames.contains(rule.currentName()))
-            .filter(rule -> changes.get(rule.currentName()) != Change.REPLACE)
+            .filter(rule -> builtInNames.contains(rule.name()))
+            .filter(rule -> changes.get(rule.name()) != Change.REPLACE)
             .toList();
     if (clashes.size() > MAX_REPORTED_CLASHES) {
       String folder = ownRules.path().toString();

@@ -70,7 +70,7 @@ public record PolicyManifest(
   /**
    * Names one built-in rule.
    *
-   * @param rule its name as it is written, which may be that of an earlier release
+   * @param rule its name, or the id of a check
    */
   public record Entry(Change change, String rule, @Nullable String reason, TextPosition position) {
     /** Describes the entry on one line, such as {@code disabled: NAME (REASON)}. */
@@ -79,10 +79,6 @@ public record PolicyManifest(
           + ": "
           + rule
           + (reason == null ? "" : " (" + reason.strip().replaceAll("\\s+", " ") + ")");
-    }
-
-    public String currentName() {
-      return FormerRuleNames.currentName(rule);
     }
   }
 

@@ -16,42 +16,42 @@ public final class ReplacedRules {
   private ReplacedRules() {}
 
   /**
-   * Returns a warning for each rule that has changed since its review, or else since the previous
-   * release.
+   * Returns a warning for each rule that has changed since its review, or else in an upgrade.
+   *
+   * @param upgraded the names of the replaced rules that an upgrade has changed
    */
-  public static List<ClusterProblem> findChanged(Policy policy, RuleFolder builtIn) {
+  public static List<ClusterProblem> findChanged(
+      Policy policy, RuleFolder builtIn, Set<String> upgraded) {
     Set<String> replaced =
         policy.manifest().entries().stream()
             .filter(entry -> entry.change() == PolicyManifest.Change.REPLACE)
-            .map(PolicyManifest.Entry::currentName)
+            .map(PolicyManifest.Entry::rule)
             .collect(Collectors.toSet());
     if (replaced.isEmpty()) {
       return List.of();
     }
     RuleCatalogue today = RuleCatalogue.of(builtIn);
-    List<Release> releases = ReleaseHistory.endingWith(today.rules()).releases();
-    Release previous = releases.get(releases.size() - 2);
     return RuleCatalogue.of(policy.ownRules()).rules().stream()
-        .filter(own -> replaced.contains(own.currentName()))
+        .filter(own -> replaced.contains(own.name()))
         .flatMap(
             own ->
                 today
-                    .find(own.currentName())
-                    .filter(rule -> hasChanged(rule, own, previous))
+                    .find(own.name())
+                    .filter(rule -> hasChanged(rule, own, upgraded))
                     .stream())
         .map(ReplacedRules::toProblem)
         .toList();
   }
 
   private static boolean hasChanged(
-      RuleDescription builtIn, RuleDescription own, Release previous) {
+      RuleDescription builtIn, RuleDescription own, Set<String> upgraded) {
     return own.text().contains(REVIEWED)
         ? !own.text().contains(markOf(builtIn))
-        : previous.fingerprints().containsKey(builtIn.name()) && !previous.contains(builtIn);
+        : upgraded.contains(builtIn.name());
   }
 
   private static String markOf(RuleDescription builtIn) {
-    return REVIEWED + Release.fingerprint(builtIn);
+    return REVIEWED + RuleFingerprint.of(builtIn);
   }
 
   private static ClusterProblem toProblem(RuleDescription builtIn) {

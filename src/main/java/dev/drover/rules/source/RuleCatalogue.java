@@ -150,11 +150,6 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
           : List.of();
     }
 
-    /** Returns the name that a built-in rule of this name has today. */
-    public String currentName() {
-      return FormerRuleNames.currentName(name);
-    }
-
     /** Returns the text of the rule with another name. */
     public String textWithName(String newName) {
       int start = text.indexOf(name, "rule".length());

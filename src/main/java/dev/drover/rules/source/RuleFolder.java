@@ -75,13 +75,11 @@ public record RuleFolder(Path path, List<RuleFile> files) {
       Path folder, Map<String, String> unsaved, Consumer<RuleProblem> problems) {
     return Policy.read(folder, unsaved)
         .map(policy -> policy.extend(BuiltInRules.read(), problems))
-        .orElseGet(
-            () ->
-                EarlierCopy.complete(readWholeCopy(folder).withTexts(unsaved), BuiltInRules::read));
+        .orElseGet(() -> readWholeCopy(folder).withTexts(unsaved));
   }
 
   /** Returns the directory with some files replaced or added, by their names. */
-  RuleFolder withTexts(Map<String, String> texts) {
+  public RuleFolder withTexts(Map<String, String> texts) {
     if (texts.isEmpty()) {
       return this;
     }

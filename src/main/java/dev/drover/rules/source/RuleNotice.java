@@ -1,7 +1,7 @@
 package dev.drover.rules.source;
 
 /**
- * Tells the author of a rule what to write today. The rule still works.
+ * Tells the author of a rule what an upgrade has changed. The rule still works.
  *
  * @param file the rule file, as the user wrote it
  * @param line the line, from 1

@@ -14,12 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param entries text by path; empty for the built-in rules
  */
 public record StoredRules(Map<String, String> entries) {
-  /**
-   * The path of a policy's manifest. Releases before policies ignore a YAML file, and would take
-   * the policy for a whole copy. They reject a rule file outside a stage, and use their built-in
-   * rules.
-   */
+  /** The path under which a policy's manifest is stored. */
   private static final String MANIFEST_KEY = "policy-needs-a-newer-release.drl";
+
+  /**
+   * The path of the release that accepted a policy. No release loads a hidden file, and backups
+   * keep the files with this suffix.
+   */
+  private static final String STAMP_KEY = ".release.drl";
 
   /** Creates the stored form of a directory's files. */
   public static StoredRules ofFiles(Map<String, String> files) {
@@ -35,6 +37,25 @@ public record StoredRules(Map<String, String> entries) {
   /** Returns the files of the directory that these rules came from. */
   public Map<String, String> toFiles() {
     return withKey(entries, MANIFEST_KEY, PolicyManifest.FILE_NAME);
+  }
+
+  /** Returns these rules with the release whose names they use. */
+  public StoredRules withStamp(String release) {
+    Map<String, String> stamped = new TreeMap<>(entries);
+    stamped.put(STAMP_KEY, "// " + release + "\n");
+    return new StoredRules(stamped);
+  }
+
+  /** Returns only what the user has written. */
+  public StoredRules withoutStamp() {
+    Map<String, String> written = new TreeMap<>(entries);
+    written.remove(STAMP_KEY);
+    return new StoredRules(written);
+  }
+
+  /** Returns the release that accepted these rules; empty if it is not recorded. */
+  public Optional<String> stamp() {
+    return Optional.ofNullable(entries.get(STAMP_KEY)).map(text -> text.replace("//", "").strip());
   }
 
   public boolean isBuiltIn() {

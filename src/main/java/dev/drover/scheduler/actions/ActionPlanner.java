@@ -1,5 +1,7 @@
 package dev.drover.scheduler.actions;
 
+import dev.drover.model.fact.RoleDue;
+import dev.drover.model.fact.PromoteAgain;
 import dev.drover.model.Role;
 import dev.drover.model.fact.BundleReplica;
 import dev.drover.model.fact.Colocation;
@@ -57,7 +59,6 @@ public final class ActionPlanner {
   private final List<ScheduledResource> resources;
   private final List<ScheduledResource> primitives;
   private final ProbeSteps probes;
-  private final FormerOrders formerOrders;
   private final Set<Object> reported = new HashSet<>();
 
   /**
@@ -72,7 +73,6 @@ public final class ActionPlanner {
     resources = input.decisionInput().resources().all();
     primitives = resources.stream().filter(ScheduledResource::isPrimitive).toList();
     probes = new ProbeSteps(input, session);
-    formerOrders = new FormerOrders(input, session);
   }
 
   /** Plans the transition. The session is no longer needed for the result. */
@@ -84,7 +84,10 @@ public final class ActionPlanner {
   }
 
   private void insertRelations() {
-    session.insertAll(formerOrders.translate());
+    session.insertAll(
+        session.facts(PromoteAgain.class).stream()
+            .map(again -> new RoleDue(again.resource(), Role.PROMOTED))
+            .toList());
     fireRules.run();
     // Consequences pass from one resource to another only through these facts. They come last, so
     // that nothing follows from a relation that is withdrawn later.
@@ -164,7 +167,7 @@ public final class ActionPlanner {
     input.roots().forEach(root -> addSteps(root, steps, roles, recurring, collectives));
     new HistorySteps(input, outcomes, steps).add(session);
     if (report(new OrderEdges(input, steps, session).add(resources))
-        || report(formerOrders.findEffects(steps, outcomes, reported))) {
+        || report(new OrderEffects(input, steps, outcomes, session).find(reported))) {
       return null;
     }
     MigrationCapacityEdges capacity = new MigrationCapacityEdges(input, steps, session);

@@ -6,7 +6,6 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.SubjectExplanation;
-import dev.drover.rules.compiler.FormerNameFormatter;
 import dev.drover.simulator.DecisionReasons;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.DecisionRound;
@@ -53,11 +52,10 @@ final class ReasonWarnings {
     // The later sources are expensive, and seldom needed.
     List<Supplier<Stream<String>>> sources =
         action == null ? sourcesFor(expected.subject(), step) : sourcesFor(action, step);
-    FormerNameFormatter former = new FormerNameFormatter();
     if (sources.stream()
         .anyMatch(
             source ->
-                DecisionReasons.anyContains(source.get().flatMap(former::inAllForms), words))) {
+                DecisionReasons.anyContains(source.get(), words))) {
       return Optional.empty();
     }
     String problem =

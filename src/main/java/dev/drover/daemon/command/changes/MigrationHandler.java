@@ -57,7 +57,7 @@ public final class MigrationHandler {
   /** The reason to reject rules, or the start of a migration, if {@link #isDisregarded}. */
   static final String DISREGARDED =
       "the rules would keep managing resources during a migration, together with Pacemaker\n"
-          + "hint: convert a copy of older rules with `drover policy upgrade`, and disable no rule about Pacemaker";
+          + "hint: disable or replace no rule about Pacemaker";
 
   private static final CommandResponse OUTDATED =
       CommandResponse.of(
@@ -168,7 +168,7 @@ public final class MigrationHandler {
     }
   }
 
-  /** Whether rules keep managing during a migration, as a copy of those of release 0.2.0 does. */
+  /** Whether rules keep managing during a migration, because a policy has changed those about it. */
   static boolean isDisregarded(TransitionPlanner rules, ClusterState state, Instant now) {
     if (MigrationPhase.of(state.configuration()) != MigrationPhase.STARTED) {
       return false;

@@ -87,7 +87,7 @@ public final class FencingRequestHandler {
     return decide(requested.toState()).transition().executedActions().stream()
             .filter(action -> action.kind() == ExecutorKind.FENCE && node.equals(action.node()))
             .allMatch(FencingEffects::isUnfencing)
-        ? "the rules do not allow it\nhint: fencing needs `fencing-enabled`, a device or watchdog, and a managed resource; a copy of older rules needs `drover policy upgrade`"
+        ? "the rules do not allow it\nhint: fencing needs `fencing-enabled`, a device or watchdog, and a managed resource"
         : "";
   }
 

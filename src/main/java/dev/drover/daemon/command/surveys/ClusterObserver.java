@@ -29,7 +29,6 @@ import dev.drover.model.status.NodeState;
 import dev.drover.protocol.DiskProblem;
 import dev.drover.protocol.OperationAssignment;
 import dev.drover.raft.replica.RaftReplica;
-import dev.drover.rules.source.StoredRules;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.state.ClusterStateSnapshot.LastChange;
 import dev.drover.state.ConfigurationOverride;
@@ -182,8 +181,6 @@ public final class ClusterObserver {
     dependencies.nodeListUpdater().describeChange().ifPresent(otherProblems::add);
     dependencies.membership().nodeTimeout().advice().ifPresent(otherProblems::add);
     otherProblems.addAll(findMembersWithoutHandover(state));
-    otherProblems.addAll(
-        HandoverProblems.findMissingRules(state.configuration(), new StoredRules(storedRules)));
     otherProblems.addAll(
         HealthProblems.find(context.site(), dependencies.health(), activeLeader != null));
     if (activeLeader == null) {
