@@ -171,9 +171,8 @@ Signers:
   handover-unsupported:
     see: docs/upgrade.md
     text: |-
-      A member's release or the stored rules lack the handover, or the release lacks
-      `x-drover-validator-address`. Upgrade that member, or convert a copy of the
-      rules with `drover policy upgrade`.
+      A member's release lacks the handover or `x-drover-validator-address`.
+      Upgrade that member.
   block-time-ahead:
     see: docs/validator.md
     text: |-
@@ -419,8 +418,8 @@ The cluster:
   rules-outdated:
     see: docs/upgrade.md
     text: |-
-      The stored rules do not fit this release. Apply a corrected policy, or
-      convert a whole copy of the rules with `drover policy upgrade`.
+      The stored rules do not fit this release. Save them with
+      `drover policy export`, correct them, and apply them again.
   safety-rule-disabled:
     see: docs/writing-rules.md
     text: |-

@@ -1,5 +1,6 @@
 package dev.drover.change;
 
+import dev.drover.rules.source.Policy;
 import dev.drover.rules.migration.RuleMigration;
 import java.util.Optional;
 import dev.drover.format.InputException;

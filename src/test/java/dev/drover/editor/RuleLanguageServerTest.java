@@ -80,7 +80,7 @@ class RuleLanguageServerTest {
     editor.type(
         file, RULE.replace("NodeAttribute($n : node, name == \"hot\")", "Weight($n : node)"));
     assertThat(describeDiagnostics(file))
-        .anyMatch(text -> text.startsWith("Information 6:0-6:19 `Weight` is now called"));
+        .anyMatch(text -> text.contains("found `Weight`, expected its current name `ScoreOnNode`"));
 
     editor.type(file, RULE);
     assertThat(describeDiagnostics(file)).isEmpty();

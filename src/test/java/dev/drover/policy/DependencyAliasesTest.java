@@ -1,10 +1,11 @@
 package dev.drover.policy;
 
+import dev.drover.rules.migration.MigratedFolder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.format.cib.CibReader;
-import dev.drover.model.fact.DependencyType;
+import dev.drover.rules.migration.fact.DependencyType;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.TransitionGraph;
@@ -49,8 +50,7 @@ class DependencyAliasesTest {
 
   @TestFactory
   Stream<DynamicTest> aliasesHaveTheirFormerEffects(@TempDir Path policy) throws IOException {
-    Files.writeString(policy.resolve("policy.yaml"), "");
-    Files.writeString(Files.createDirectory(policy.resolve("6-order")).resolve("a.drl"), RULE);
+    MigratedFolder.write(policy, Map.of("policy.yaml", "", "6-order/a.drl", RULE));
     Scheduler scheduler = ShippedRules.scheduler(RuleEngine.load(policy, null));
     return Stream.of(Files.readString(TABLE).split("\n\n"))
         .filter(block -> !block.startsWith("#"))

@@ -180,20 +180,6 @@ class IncrementalCompilerTest {
         .hasSize(writtenNames(BUILT_IN).size() + 2);
   }
 
-  @Test
-  void noticesOfCachedRulesHaveTheCurrentLine() {
-    String rule =
-        "rule \"old\" when Clock() then insertLogical(new Ban(\"web\", \"a\", \"old\"));\nend";
-    assertThat(load(with(rule)).renamingNotices())
-        .singleElement()
-        .asString()
-        .startsWith("own0.drl:1:");
-    Result moved = load(with("// a comment\n" + rule));
-
-    assertThat(moved.compiledRules()).isEmpty();
-    assertThat(moved.renamingNotices()).singleElement().asString().startsWith("own0.drl:2:");
-  }
-
   /** Loads a directory, and checks that the result has exactly its rules, in their order. */
   private Result load(RuleFolder folder) {
     Result result = IncrementalCompiler.load(folder, Strictness.NEW_RULES, PACKAGED, cache);

@@ -25,8 +25,7 @@ class RuleCacheTest {
       new CompiledRules(
           List.of("a.M"),
           Map.of("a.M", new byte[] {1, 2, 3}),
-          Map.of("key", List.of("a rule")),
-          List.of("`Old` is now called `New`"));
+          Map.of("key", List.of("a rule")));
 
   @TempDir private Path temp;
   private Path folder;

@@ -55,7 +55,7 @@ class RuleEngineTest {
         };
     engine =
         RuleEngine.fromCompiledRules(
-            new Result(slowChecks, getClass().getClassLoader(), List.of(), List.of()),
+            new Result(slowChecks, getClass().getClassLoader(), List.of()),
             folder,
             null);
     threads.execute(engine::checks);

@@ -57,7 +57,7 @@ public final class PolicyDiffCommand implements Callable<Integer> {
   @Option(
       names = "--recorded",
       description =
-          "Use the rules that have decided, to test that the recordings replay correctly.")
+          "Use the policy that has decided, to test that the recordings replay correctly.")
   private boolean usesRecordedRules;
 
   @Option(

@@ -1,5 +1,8 @@
 package dev.drover.rules.migration;
 
+import java.util.regex.Pattern;
+import java.util.Comparator;
+
 /**
  * Describes a place where a user's files have a name of an earlier release.
  *
@@ -20,5 +23,18 @@ public record RuleEdit(
         former,
         "its current name `%s`".formatted(current),
         "replaced `%s` by `%s`".formatted(former, current));
+  }
+
+  /** Corrects the column, which earlier edits of the same line may have shifted. */
+  RuleEdit locateIn(String originalText) {
+    String original = originalText.lines().skip(line - 1L).findFirst().orElse("");
+    int located =
+        Pattern.compile("(?<![\\w$])" + Pattern.quote(found) + "(?!\\w)")
+            .matcher(original)
+            .results()
+            .map(occurrence -> occurrence.start() + 1)
+            .min(Comparator.comparingInt(each -> Math.abs(each - column)))
+            .orElse(column);
+    return new RuleEdit(file, line, located, found, expected, change);
   }
 }

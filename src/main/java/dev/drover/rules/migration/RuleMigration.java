@@ -1,5 +1,6 @@
 package dev.drover.rules.migration;
 
+import java.util.Map;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
@@ -70,6 +71,8 @@ public final class RuleMigration {
     files.rules().files().forEach(file -> files.update(renamer.rename(file, edits)));
     RetiredFacts.bridge(files, edits);
     ManifestMigration.migrate(files, edits);
+    Map<String, String> originals = stored.toFiles();
+    edits.replaceAll(edit -> edit.locateIn(originals.getOrDefault(edit.file(), "")));
     edits.sort(
         Comparator.comparing(RuleEdit::file)
             .thenComparing(RuleEdit::line)

@@ -3,7 +3,7 @@ package dev.drover.cli.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.Drover;
-import dev.drover.rules.upgrade.FirstReleaseCopy;
+import dev.drover.rules.migration.FirstReleaseCopy;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,5 +1,6 @@
 package dev.drover.daemon.rules;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.format.ShellCommand;
@@ -8,7 +9,7 @@ import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.ReplacedRules;
 import dev.drover.rules.source.StoredRules;
-import dev.drover.rules.upgrade.FirstReleaseCopy;
+import dev.drover.rules.migration.FirstReleaseCopy;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,24 +18,29 @@ import org.junit.jupiter.api.Test;
 class StoredRulesProblemsTest {
   private static final String LEFT_RUNNING =
       "A resource left running on a node that cannot be fenced is not started or moved elsewhere";
-  private static final String CORRECTED =
-      "A resource that requires no fencing counts as stopped even before its node has been fenced";
 
   private final StoredRulesProblems problems = new StoredRulesProblems();
 
   @Test
-  void namesSafetyRulesThatOldCopyLacks() {
-    assertThat(problems.find(new FirstReleaseCopy().files()))
+  void namesSafetyRuleThatWasDeletedFromACopy() {
+    Map<String, String> copy = BuiltInRules.read().textsByName();
+    copy.replaceAll((name, text) -> text.replace(LEFT_RUNNING, "Mine"));
+
+    assertThat(problems.find(copy))
         .singleElement()
         .satisfies(
             problem -> {
-              assertThat(problem.severity()).isEqualTo(ClusterProblem.Severity.WARNING);
               assertThat(ShellCommand.of(problem.remedy())).isEqualTo("drover policy upgrade");
-              assertThat(problem.sentence())
-                  .containsSubsequence("Missing:", LEFT_RUNNING, "Corrected since:", CORRECTED)
-                  .doesNotContain("A failed stop has the node fenced");
+              assertThat(problem.sentence()).contains(LEFT_RUNNING);
             });
     assertThat(problems.find(Map.of())).isEmpty();
+  }
+
+  @Test
+  void formerNamesAreNoProblem() {
+    assertThat(problems.find(policy("disable: [Instances that do not differ never share a node]")))
+        .noneMatch(problem -> problem.id().equals("rules-outdated"));
+    assertThat(problems.find(new FirstReleaseCopy().files())).isEmpty();
   }
 
   @Test
@@ -65,10 +71,8 @@ class StoredRulesProblemsTest {
   void replacementWithoutReviewIsComparedWithPreviousRelease() {
     String name = "Operators are warned of a node that has the name of a resource";
     Policy policy = new StoredRules(replacing(name, "")).policy().orElseThrow();
-    assertThat(ReplacedRules.findChanged(policy, BuiltInRules.read())).isEmpty();
-    Map<String, String> upgraded = BuiltInRules.read().textsByName();
-    upgraded.replaceAll((file, text) -> text.replace("!remoteConnection, !removed", "!removed"));
-    assertThat(ReplacedRules.findChanged(policy, new StoredRules(upgraded).ruleFiles())).hasSize(1);
+    assertThat(problems.find(replacing(name, ""))).isEmpty();
+    assertThat(ReplacedRules.findChanged(policy, BuiltInRules.read(), Set.of(name))).hasSize(1);
   }
 
   private static Map<String, String> replacing(String rule, String comment) {

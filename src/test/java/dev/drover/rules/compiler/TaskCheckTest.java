@@ -1,5 +1,6 @@
 package dev.drover.rules.compiler;
 
+import dev.drover.rules.source.RuleFingerprint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.model.fact.Tasks;
@@ -8,7 +9,6 @@ import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskRange;
 import dev.drover.rules.RuleFolderWriter;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
-import dev.drover.rules.source.Release;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
@@ -120,7 +120,7 @@ class TaskCheckTest {
   }
 
   private static String fingerprint(String when) {
-    return Release.fingerprint(RuleCatalogue.of(folder(when, "")).rules().get(0));
+    return RuleFingerprint.of(RuleCatalogue.of(folder(when, "")).rules().get(0));
   }
 
   private static RuleFolder folder(String when, String then) {
@@ -132,7 +132,7 @@ class TaskCheckTest {
 
   private static List<RuleProblem> check(String when, String then) {
     List<RuleProblem> problems = new ArrayList<>();
-    RuleFolder folder = RuleCompiler.translate(folder(when, then), new ArrayList<>());
+    RuleFolder folder = RuleCompiler.translate(folder(when, then));
     RuleCompiler.rulesOf(RuleCompiler.parse(folder, problems))
         .forEach(
             rule ->

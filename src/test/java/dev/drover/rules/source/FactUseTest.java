@@ -22,7 +22,6 @@ class FactUseTest {
     return FactUse.of(
         new FactDescription(
             "ScoreOnNode",
-            "Weight",
             "",
             new FactContract("3-score", "", "4-place"),
             List.of(),
@@ -36,7 +35,7 @@ class FactUseTest {
   }
 
   @Test
-  void findsUsesUnderCurrentAndFormerName() {
+  void findsRulesThatConcludeOrRead() {
     FactUse use =
         use(
             """
@@ -44,7 +43,7 @@ class FactUseTest {
             when
               Node($n : id)
             then
-              insertLogical(new Weight("web", $n));
+              insertLogical(new ScoreOnNode("web", $n));
             end
             rule "b"
             when
@@ -54,7 +53,7 @@ class FactUseTest {
             end
             rule "c"
             when
-              ScoreOnNode() // new Weight()
+              ScoreOnNode() // new ScoreOnNode()
             then
             end
             rule "d"

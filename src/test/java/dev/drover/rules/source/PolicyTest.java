@@ -19,8 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A policy adds its rules to the built-in ones, without those that its manifest names. */
 class PolicyTest {
   private static final String STOP_ALL = "With stop-all-resources on, nothing is placed";
-  private static final String RENAMED = "All failures on a suspect node are disregarded";
-  private static final String FORMER_NAME = "A suspect node is given up from the start";
   private static final RuleFolder BUILT_IN = BuiltInRules.read();
   private static final RuleCatalogue BUILT_IN_RULES = RuleCatalogue.of(BUILT_IN);
 
@@ -90,14 +88,6 @@ class PolicyTest {
   }
 
   @Test
-  void formerNameStillReplacesRule() throws IOException {
-    write("policy.yaml", "replace:\n  - " + FORMER_NAME);
-    write("1-assess/mine.drl", rule(FORMER_NAME));
-    assertThat(rulesNamed(BUILT_IN, RENAMED)).hasSize(1);
-    assertThat(rulesNamed(RuleFolder.read(folder), RENAMED)).isEmpty();
-  }
-
-  @Test
   void unknownNameIsRejectedButOpensIfStored() throws IOException {
     write("policy.yaml", "disable:\n  - With stop-all-resource on, nothing is placed\n");
     assertRejected("policy.yaml:2:5: ", "did you mean `" + STOP_ALL + "`?");
@@ -119,7 +109,7 @@ class PolicyTest {
 
   @Test
   void policyOfAnotherReleaseIsAdaptedWithoutLosingRules() throws IOException {
-    write("policy.yaml", "disable:\n  - " + RENAMED + "\nreplace:\n  - A removed rule\n");
+    write("policy.yaml", "disable:\n  - A suspect node is unclean\nreplace:\n  - A removed rule\n");
     write("4-place/mine.drl", rule("A removed rule") + rule(STOP_ALL));
     List<InvalidRulesException.RuleProblem> warnings = new ArrayList<>();
 
@@ -138,7 +128,7 @@ class PolicyTest {
     assertRejected("policy.yaml:2:5: ", "one of the same name");
     write("policy.yaml", "disabled:\n  - " + STOP_ALL);
     assertRejected("policy.yaml:1:1: ", "did you mean `disable`?");
-    write("policy.yaml", "disable:\n  - %s\n  - %s".formatted(RENAMED, FORMER_NAME));
+    write("policy.yaml", "disable:\n  - %s\n  - %s".formatted(STOP_ALL, STOP_ALL));
     assertRejected("policy.yaml:3:5: ", "each rule once");
     write("policy.yaml", "disable:\n  - reason: none");
     assertRejected("policy.yaml:2:", "rule");
@@ -178,33 +168,6 @@ class PolicyTest {
       write(entry.getKey(), entry.getValue());
     }
     assertRejected("policy-needs-a-newer-release.drl");
-  }
-
-  @Test
-  void correctionsOfSafetyRulesNameReleases() {
-    List<String> versions =
-        ReleaseHistory.endingWith(BUILT_IN_RULES.rules()).releases().stream()
-            .map(Release::version)
-            .toList();
-    assertThat(
-            BUILT_IN_RULES.rules().stream()
-                .flatMap(rule -> SafetyRules.correctedAfter(rule).stream()))
-        .isNotEmpty()
-        .isSubsetOf(versions);
-  }
-
-  @Test
-  void copyOfTodaysRulesNeedsTheEffectsOfHolds() {
-    String effect = "A limit lifts a policy's hold";
-    RuleFolder copy =
-        new RuleFolder(
-            BUILT_IN.path(),
-            BUILT_IN.files().stream()
-                .map(file -> RuleCatalogue.withoutRules(file, effect::equals))
-                .toList());
-
-    assertThat(new SafetyRules(BUILT_IN).findGaps(copy).orElseThrow().missing())
-        .containsExactly(effect);
   }
 
   private void assertRejected(String... parts) {

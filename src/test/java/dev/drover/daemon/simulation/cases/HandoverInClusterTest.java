@@ -2,7 +2,6 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.analysis.signer.HandoverProblems;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.Operator;
@@ -11,7 +10,6 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.levels.TestLevel;
-import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.task.Task;
 import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage;
@@ -19,7 +17,6 @@ import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.LeaderToken;
 import dev.drover.protocol.OperationAssignment;
 import dev.drover.protocol.OperatorRequest;
-import dev.drover.rules.source.StoredRules;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -279,16 +276,6 @@ class HandoverInClusterTest {
       reportOlderRelease(cluster);
       assertThat(status(cluster)).contains("while it leads, peer can sign twice");
     }
-  }
-
-  @Test
-  void copyOfEarlierRulesIsAProblem() {
-    StoredRules copy = StoredRules.ofFiles(Map.of("6-order/roles.drl", ""));
-    assertThat(HandoverProblems.findMissingRules(FILE.configuration(), copy))
-        .extracting(ClusterProblem::subject)
-        .containsExactly("peer");
-    assertThat(HandoverProblems.findMissingRules(FILE.configuration(), new StoredRules(Map.of())))
-        .isEmpty();
   }
 
   @Test

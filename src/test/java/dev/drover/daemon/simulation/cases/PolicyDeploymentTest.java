@@ -10,7 +10,7 @@ import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.rules.source.StoredRules;
-import dev.drover.rules.upgrade.FirstReleaseCopy;
+import dev.drover.rules.migration.FirstReleaseCopy;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
 import java.nio.file.Files;
@@ -38,15 +38,45 @@ class PolicyDeploymentTest {
   private final AtomicInteger loads = new AtomicInteger();
   private ConfigurationChecks checks = ConfigurationChecks.NONE;
 
+  /** A command of the last release sends such a policy, without a stamp. */
   @Test
-  void convertedCopyDoesNotStartServiceThatWasLeftRunning() {
-    Map<String, String> policy =
+  void policyWithFormerNamesDecidesAfterRestarts() {
+    String rule =
+        """
+        import dev.drover.model.Score;
+        import dev.drover.model.fact.*;
+
+        rule "web runs on n3"
+        when
+          Resource(id == "web", !orphan)
+          Node(name == "n3", $n : id)
+        then
+          insertLogical(new Weight("web", $n, Score.INFINITY, "the policy"));
+        end
+        """;
+    StoredRules policy = StoredRules.ofFiles(Map.of("policy.yaml", "", OWN_FILE, rule));
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      cluster.succeed("policy-apply", policy.entries());
+      cluster.await("web runs on n3", () -> cluster.isRunning("web", "n3"));
+      cluster.restart("n1");
+      cluster.restart("n2");
+      cluster.awaitLeader();
+      cluster.awaitIdle();
+
+      assertThat(cluster.isRunning("web", "n3")).isTrue();
+      assertThat(cluster.countCalls("start web")).isEqualTo(2);
+      assertThat(cluster.status()).doesNotContain("rules");
+    }
+  }
+
+  @Test
+  void storedCopyDoesNotStartServiceThatWasLeftRunning() {
+    Map<String, String> copy =
         new FirstReleaseCopy()
             .edit("3-score/stickiness.drl", "Stickiness($id, 1)", "Stickiness($id, 7)")
-            .convert()
             .files();
     try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
-      cluster.succeed("policy-apply", StoredRules.ofFiles(policy).entries());
+      cluster.succeed("policy-apply", copy);
       cluster.succeed("amend", MAINTENANCE);
       cluster.awaitIdle();
       cluster.assertLogged(

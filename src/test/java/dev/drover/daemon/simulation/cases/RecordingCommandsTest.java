@@ -273,17 +273,20 @@ class RecordingCommandsTest {
   }
 
   @Test
-  void policyIsReplayedWithTheBuiltInRulesOfItsTime() throws Exception {
+  void policyIsMigratedAndReplayedWithTodaysBuiltInRules() throws Exception {
     Map<String, String> former = BuiltInRules.read().textsByName();
     assertThat(former.remove("3-score/stickiness.drl")).isNotNull();
-    Path file = withPolicy(Map.of("policy.yaml", WITHOUT_FENCING), save(new RecordedRules(former)));
+    String own = "import dev.drover.model.fact.*;\nrule \"Own\"\nwhen\n  Weight()\nthen\nend\n";
+    Path file =
+        withPolicy(
+            Map.of("policy.yaml", WITHOUT_FENCING, "4-place/own.drl", own),
+            save(new RecordedRules(former)));
 
     assertThat(
             new RecordingReplay(new RecordingFolder(data), null)
                 .rulesOf(RecordingFolder.readFile(file))
-                .entries())
-        .containsKey("3-score/location.drl")
-        .doesNotContainKey("3-score/stickiness.drl");
+                .toFiles())
+        .containsOnlyKeys("policy.yaml", "4-place/own.drl");
     assertThat(run(0, "simulate", file))
         .doesNotContain("Fence (reboot) n1")
         .contains("other actions than the cluster decided");

@@ -1,8 +1,7 @@
-package dev.drover.rules.upgrade;
+package dev.drover.rules.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.StoredRules;
 import java.nio.file.Path;
@@ -34,7 +33,8 @@ public final class FirstReleaseCopy {
     return new StoredRules(files).ruleFiles();
   }
 
-  public CopyConversion.Result convert() {
-    return CopyConversion.convert(rules(), BuiltInRules.read());
+  /** Returns the policy that this copy amounts to. */
+  public MigratedRules convert() {
+    return MigratedFolder.migrate(files);
   }
 }

@@ -1,7 +1,6 @@
-package dev.drover.rules.upgrade;
+package dev.drover.rules.migration;
 
-import dev.drover.rules.compiler.CurrentFactNames;
-import dev.drover.rules.source.Release;
+import dev.drover.rules.source.RuleFingerprint;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
@@ -40,11 +39,14 @@ public final class ReleaseTableWriter {
     Map<String, Map<Path, Set<String>>> rows = new TreeMap<>();
     for (Path release : releases) {
       RuleFolder rules = RuleFolder.readFiles(release);
-      for (RuleFolder variant : List.of(rules, CurrentFactNames.applyTo(rules))) {
+      FactRenamer renamer = new FactRenamer(FormerFactNames.all(), rules);
+      RuleFolder renamed =
+          new RuleFolder(release, rules.files().stream().map(renamer::rename).toList());
+      for (RuleFolder variant : List.of(rules, renamed)) {
         for (RuleDescription rule : RuleCatalogue.of(variant).rules()) {
-          rows.computeIfAbsent(rule.currentName(), name -> new TreeMap<>())
+          rows.computeIfAbsent(FormerRuleNames.currentName(rule), name -> new TreeMap<>())
               .computeIfAbsent(release, path -> new LinkedHashSet<>())
-              .add(Release.fingerprint(rule));
+              .add(RuleFingerprint.of(rule));
         }
       }
     }

@@ -1,4 +1,4 @@
-package dev.drover.rules.upgrade;
+package dev.drover.rules.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;

@@ -1,23 +1,21 @@
-package dev.drover.rules.compiler;
+package dev.drover.rules.migration;
 
+import dev.drover.rules.source.RuleFolder;
+import java.nio.file.Path;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertSame;
 
-import dev.drover.rules.compiler.FormerNameReplacer.FormerNameUse;
 import dev.drover.rules.source.RuleFolder.RuleFile;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Rules with names of an earlier release, and what they are translated to. */
-class FormerNameReplacerTest {
-  private static final FormerNameReplacer TRANSLATOR =
-      new FormerNameReplacer(FactVocabulary.ofModel());
-
-  private final List<FormerNameUse> renamed = new ArrayList<>();
+class FactRenamerTest {
+  private final List<RuleEdit> renamed = new ArrayList<>();
 
   private RuleFile translated(RuleFile file) {
-    return TRANSLATOR.translate(file, renamed);
+    RuleFolder rules = new RuleFolder(Path.of(""), List.of(file));
+    return new FactRenamer(FormerFactNames.all(), rules).rename(file, renamed);
   }
 
   private static RuleFile file(String text) {
@@ -60,9 +58,7 @@ class FormerNameReplacerTest {
         """,
         translated(file(former)).text());
     assertEquals(
-        "rules/3-score/own.drl:2: `Verdict` is now called `ClassifiedResult`;"
-            + " the old name still works",
-        renamed.get(0).toString());
+        RuleEdit.renaming("3-score/own.drl", 2, 30, "Verdict", "ClassifiedResult"), renamed.get(0));
   }
 
   @Test
@@ -73,7 +69,7 @@ class FormerNameReplacerTest {
         import dev.drover.model.fact.OrderPair.Kind;
         rule "a" when OrderPair(kind == Kind.MANDATORY) then end
         """;
-    assertSame(text, translated(file(text)).text());
+    assertEquals(text, translated(file(text)).text());
     assertEquals(
         "import dev.drover.model.ResourceKind;\nrule \"a\" when Resource(kind == ResourceKind.GROUP) then end\n",
         translated(
@@ -86,7 +82,7 @@ class FormerNameReplacerTest {
   void namesOfTodayStay() {
     RuleFile today =
         file("import dev.drover.model.fact.*;\nrule \"a\" when Online($n : node) then end\n");
-    assertSame(today, translated(today));
+    assertEquals(today, translated(today));
     assertEquals(List.of(), renamed);
   }
 

@@ -1,17 +1,11 @@
-package dev.drover.rules.upgrade;
+package dev.drover.rules.migration;
 
+import static dev.drover.rules.migration.MigratedFolder.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.cli.Drover;
 import dev.drover.levels.TestLevel;
 import dev.drover.rules.source.BuiltInRules;
-import dev.drover.rules.source.EarlierCopy;
-import dev.drover.rules.source.RuleFolder;
-import dev.drover.rules.source.StoredRules;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Policies and copies can still read and conclude the state of a connection. */
 @Tag(TestLevel.SWEEPS)
-class ConnectionStateAliasTest {
+class ConnectionStateBridgeTest {
   private static final String IMPORTS =
       """
       import dev.drover.model.fact.*;
@@ -31,16 +25,7 @@ class ConnectionStateAliasTest {
   @TempDir Path policy;
 
   private void writeRules(String rules) throws IOException {
-    Files.writeString(policy.resolve("policy.yaml"), "");
-    Files.writeString(
-        Files.createDirectory(policy.resolve("5-act")).resolve("own.drl"), IMPORTS + rules);
-  }
-
-  private String run(String... arguments) {
-    StringWriter out = new StringWriter();
-    int exitCode = Drover.run(new PrintWriter(out), new PrintWriter(out), arguments);
-    assertThat(exitCode).as(out::toString).isZero();
-    return out.toString();
+    MigratedFolder.write(policy, Map.of("policy.yaml", "", "5-act/own.drl", IMPORTS + rules));
   }
 
   private String simulate(Path rules, String name) {
@@ -63,8 +48,6 @@ class ConnectionStateAliasTest {
     assertThat(simulate(policy, "host-lost")).contains("it is RECONNECTING");
     assertThat(simulate(policy, "connection-down")).contains("it is UNKNOWN");
     assertThat(simulate(policy, "connection-moves")).doesNotContain("Fence");
-    assertThat(run("rules", "check", policy.toString()))
-        .contains("`RemoteConnectionState` is an alias", "`CutOff`");
   }
 
   @Test
@@ -72,19 +55,14 @@ class ConnectionStateAliasTest {
     Map<String, String> files = BuiltInRules.read().textsByName();
     files.put(
         "5-act/own.drl", IMPORTS + "rule \"Own\"\nwhen\n  RemoteConnectionState()\nthen\nend\n");
-    RuleFolder rules = EarlierCopy.complete(new StoredRules(files).ruleFiles(), BuiltInRules::read);
 
-    assertThat(rules.findFile("built-in/5-act/connection-states.drl")).isPresent();
-    assertThat(CompatibilityNotices.find(rules))
-        .map(Object::toString)
-        .singleElement()
-        .asString()
-        .startsWith("5-act/own.drl:");
+    assertThat(MigratedFolder.migrate(files).rules().entries())
+        .containsKey("5-act/retired-connection-states.drl");
   }
 
   @Test
-  void earlierCopyFencesOnlyANodeThatIsCutOff() {
-    Path copy = FirstReleaseCopy.folder();
+  void earlierCopyFencesOnlyANodeThatIsCutOff() throws IOException {
+    Path copy = MigratedFolder.write(policy, new FirstReleaseCopy().files());
 
     assertThat(simulate(copy, "host-lost-for-good")).contains("Fence (reboot) far");
     assertThat(simulate(copy, "host-lost")).doesNotContain("Fence (reboot) far");

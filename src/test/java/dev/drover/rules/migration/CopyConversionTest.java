@@ -1,23 +1,18 @@
-package dev.drover.rules.upgrade;
+package dev.drover.rules.migration;
 
+import dev.drover.rules.migration.MigratedRules.ConvertedCopy;
+import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drover.levels.TestLevel;
-import dev.drover.rules.compiler.CurrentFactNames;
 import dev.drover.rules.source.BuiltInRules;
-import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.PolicyManifest.Entry;
-import dev.drover.rules.source.Release;
-import dev.drover.rules.source.ReleaseHistory;
-import dev.drover.rules.source.RetiredRules;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.StoredRules;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +31,11 @@ class CopyConversionTest {
             .rules();
     assertBecomesEmptyPolicy(reformatted, "0.1.0");
     // If this fails, run src/test/releases/fingerprint-rules.
-    assertBecomesEmptyPolicy(CurrentFactNames.applyTo(reformatted), "0.1.0");
+    FactRenamer renamer = new FactRenamer(FormerFactNames.all(), reformatted);
+    assertBecomesEmptyPolicy(
+        new RuleFolder(
+            reformatted.path(), reformatted.files().stream().map(renamer::rename).toList()),
+        "0.1.0");
   }
 
   /** Until a rule is added or changed, the built-in rules are those of the last release. */
@@ -51,10 +50,10 @@ class CopyConversionTest {
   }
 
   private static void assertBecomesEmptyPolicy(RuleFolder copy, String origin) {
-    CopyConversion.Result result = CopyConversion.convert(copy, BUILT_IN);
-    assertThat(result.origin()).isEqualTo(origin);
-    assertThat(result.files()).containsOnlyKeys("policy.yaml");
-    assertThat(result.entries()).isEmpty();
+    MigratedRules result = MigratedFolder.migrate(copy.textsByName());
+    assertThat(copyOf(result).origin()).isEqualTo(origin);
+    assertThat(result.rules().toFiles()).containsOnlyKeys("policy.yaml");
+    assertThat(copyOf(result).entries()).isEmpty();
   }
 
   @Test
@@ -71,10 +70,10 @@ class CopyConversionTest {
             "// Mine.\n\nrule \"Often\"\nwhen\n  Option()\nthen\n"
                 + "  insertLogical(new LookAgain(Duration.ofMinutes(1).toMillis()));\nend\n");
 
-    CopyConversion.Result result = copy.convert();
+    MigratedRules result = copy.convert();
 
-    assertThat(result.added()).containsExactly("Often");
-    assertThat(result.entries())
+    assertThat(copyOf(result).added()).containsExactly("Often");
+    assertThat(copyOf(result).entries())
         .extracting(Entry::describe)
         .satisfiesExactly(
             edited -> assertThat(edited).startsWith("replaced: ").contains("clone"),
@@ -82,42 +81,33 @@ class CopyConversionTest {
                 assertThat(deleted)
                     .startsWith(
                         "disabled: The cluster decides again after cluster-recheck-interval"));
-    assertThat(result.files())
+    assertThat(result.rules().toFiles())
         .containsOnlyKeys(
             "policy.yaml", "1-assess/facts.drl", "3-score/stickiness.drl", "7-execute/own.drl");
-    assertThat(result.files().get("3-score/stickiness.drl"))
+    assertThat(result.rules().toFiles().get("3-score/stickiness.drl"))
         .contains("Stickiness($id, 7)", "import dev.drover.model.Score;")
         .containsOnlyOnce("\nrule ")
         .doesNotContain(STICKY);
-    assertThat(result.files().get("7-execute/own.drl"))
+    assertThat(result.rules().toFiles().get("7-execute/own.drl"))
         .startsWith("// Mine.\n\nimport java.time.Duration;\nrule")
         .doesNotContain("LookAgain");
-    assertThat(result.changedSince()).isEmpty();
+    assertThat(copyOf(result).changedSince()).isEmpty();
     assertIsValidPolicy(result);
   }
 
   @Test
   void editOfRuleThatWasMergedKeepsBothParts() {
     String merged = "A clone's instance limits follow from its options and its agents";
-    CopyConversion.Result result =
+    MigratedRules result =
         new FirstReleaseCopy()
             .edit("1-assess/clones.drl", "count(\"promoted-max\", 1)", "count(\"promoted-max\", 2)")
             .convert();
-    assertThat(RuleCatalogue.of(StoredRules.ofFiles(result.files()).ruleFiles()).rules())
+    assertThat(RuleCatalogue.of(StoredRules.ofFiles(result.rules().toFiles()).ruleFiles()).rules())
         .extracting(RuleDescription::name)
         .hasSize(2)
         .contains(merged);
-    assertThat(result.changedSince()).containsExactly(merged);
+    assertThat(copyOf(result).changedSince()).containsExactly(merged);
     assertIsValidPolicy(result);
-  }
-
-  @Test
-  void rejectsRulesThatAreNoCopy() {
-    RuleFolder few =
-        new StoredRules(Map.of("3-score/own.drl", "rule \"Mine\"\nwhen\nthen\nend")).ruleFiles();
-    assertThatThrownBy(() -> CopyConversion.convert(few, BUILT_IN))
-        .isInstanceOf(InvalidRulesException.class)
-        .hasMessageContaining("create an empty file `policy.yaml`");
   }
 
   /** A renamed rule needs a line in former-rule-names.tsv, and a removed one a successor. */
@@ -140,9 +130,13 @@ class CopyConversionTest {
     }
   }
 
-  private static void assertIsValidPolicy(CopyConversion.Result result) {
+  private static ConvertedCopy copyOf(MigratedRules result) {
+    return Objects.requireNonNull(result.copy());
+  }
+
+  private static void assertIsValidPolicy(MigratedRules result) {
     List<Object> problems = new ArrayList<>();
-    StoredRules.ofFiles(result.files()).policy().orElseThrow().extend(BUILT_IN, problems::add);
+    StoredRules.ofFiles(result.rules().toFiles()).policy().orElseThrow().extend(BUILT_IN, problems::add);
     assertThat(problems).isEmpty();
   }
 }
