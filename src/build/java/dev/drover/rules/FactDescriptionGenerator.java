@@ -202,7 +202,6 @@ final class FactDescriptionGenerator {
     return element.getType().asString().replaceAll("@\\w+ ", "");
   }
 
-
   private static String text(JavadocInlineTag tag) {
     String content = tag.getContent().strip();
     return tag.getType() == JavadocInlineTag.Type.LINK

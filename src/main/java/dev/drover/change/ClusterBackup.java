@@ -1,8 +1,5 @@
 package dev.drover.change;
 
-import dev.drover.rules.source.Policy;
-import dev.drover.rules.migration.RuleMigration;
-import java.util.Optional;
 import dev.drover.format.InputException;
 import dev.drover.format.Prose;
 import dev.drover.format.yaml.ProblemCollector;
@@ -14,8 +11,10 @@ import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
+import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.state.ClusterStateSnapshot;
@@ -29,6 +28,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

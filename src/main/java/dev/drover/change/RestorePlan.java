@@ -5,6 +5,7 @@ import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.status.PromotionScoreAttribute;
+import dev.drover.rules.source.StoredRules;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.EligibilityRecord;
 import dev.drover.state.ListedNodes;
@@ -136,7 +137,7 @@ public record RestorePlan(
                 "Eligibility:\n  no node is eligible for the promotion of %s, until its primary renews the record"
                     .formatted(record.primitive())));
     if (hasNewRules) {
-      int files = backup.rules().size();
+      int files = new StoredRules(backup.rules()).withoutStamp().entries().size();
       lines.add(
           "Rules:\n  " + (files == 0 ? "the built-in rules" : files + " files from the backup"));
     }

@@ -1,6 +1,5 @@
 package dev.drover.replay;
 
-import dev.drover.rules.migration.RuleMigration;
 import dev.drover.daemon.rules.DecisionTimeLimit;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.format.InputException;
@@ -11,6 +10,7 @@ import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.recording.Recording;
 import dev.drover.recording.RecordingSource;
 import dev.drover.rules.RuleEngine;
+import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.RuleFolder;
@@ -26,8 +26,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides again from recordings, by the policy that has decided then and the built-in rules of
- * this release. Thread-safe.
+ * Decides again from recordings, by the policy that has decided then and the built-in rules of this
+ * release. Thread-safe.
  *
  * <p>Recorded rules are code that may come from anyone. They must pass the same checks as rules for
  * {@code drover policy apply} before they run, and their decisions have a time limit.

@@ -37,10 +37,7 @@ final class IncrementalCompiler {
    * @param factLoader finds the facts that the rules declare
    * @param compiledRules the names of the rules that had to be compiled
    */
-  record Result(
-      RuleModelLoader models,
-      ClassLoader factLoader,
-      List<String> compiledRules) {}
+  record Result(RuleModelLoader models, ClassLoader factLoader, List<String> compiledRules) {}
 
   /**
    * A rule of the directory.

@@ -176,8 +176,8 @@ public final class RuleEngine {
   }
 
   /**
-   * Loads rules that the cluster has accepted before, after their migration. Problems
-   * that this release would reject are only reported, if the rules still compile.
+   * Loads rules that the cluster has accepted before, after their migration. Problems that this
+   * release would reject are only reported, if the rules still compile.
    *
    * @param warnings receives each problem that this release would reject
    * @throws InvalidRulesException if the rules cannot be used at all
@@ -344,9 +344,7 @@ public final class RuleEngine {
 
   static RuleEngine fromCompiledRules(
       IncrementalCompiler.Result rules, RuleFolder folder, @Nullable RuleCoverage coverage) {
-    return new RuleEngine(
-        new Loaded(
-            rules.models(), rules.factLoader(), coverage, folder, false));
+    return new RuleEngine(new Loaded(rules.models(), rules.factLoader(), coverage, folder, false));
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.drover.testing;
 
-import dev.drover.rules.RuleDirectory;
 import dev.drover.rules.RuleCoverage;
+import dev.drover.rules.RuleDirectory;
 import dev.drover.rules.compiler.SuspiciousRuleFinder;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleCatalogue;

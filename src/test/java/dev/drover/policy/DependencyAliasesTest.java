@@ -1,16 +1,16 @@
 package dev.drover.policy;
 
-import dev.drover.rules.migration.MigratedFolder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.format.cib.CibReader;
-import dev.drover.rules.migration.fact.DependencyType;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
 import dev.drover.rules.RuleEngine;
+import dev.drover.rules.migration.MigratedFolder;
+import dev.drover.rules.migration.fact.DependencyType;
 import dev.drover.scheduler.Scheduler;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

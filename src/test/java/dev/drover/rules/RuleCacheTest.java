@@ -23,9 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RuleCacheTest {
   private static final CompiledRules RULES =
       new CompiledRules(
-          List.of("a.M"),
-          Map.of("a.M", new byte[] {1, 2, 3}),
-          Map.of("key", List.of("a rule")));
+          List.of("a.M"), Map.of("a.M", new byte[] {1, 2, 3}), Map.of("key", List.of("a rule")));
 
   @TempDir private Path temp;
   private Path folder;

@@ -55,9 +55,7 @@ class RuleEngineTest {
         };
     engine =
         RuleEngine.fromCompiledRules(
-            new Result(slowChecks, getClass().getClassLoader(), List.of()),
-            folder,
-            null);
+            new Result(slowChecks, getClass().getClassLoader(), List.of()), folder, null);
     threads.execute(engine::checks);
     loadingBegan.get(TIMEOUT_SECONDS, SECONDS);
   }

@@ -1,9 +1,9 @@
 package dev.drover.cli.common;
 
-import dev.drover.rules.RuleDirectory;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.RuleCoverage;
+import dev.drover.rules.RuleDirectory;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException;

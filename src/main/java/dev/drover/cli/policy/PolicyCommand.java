@@ -1,8 +1,5 @@
 package dev.drover.cli.policy;
 
-import dev.drover.rules.migration.RuleMigration;
-import dev.drover.rules.RuleDirectory;
-import dev.drover.format.ShellCommand;
 import dev.drover.change.ClusterBackup;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
@@ -13,8 +10,11 @@ import dev.drover.cli.common.UsageException;
 import dev.drover.cli.simulation.PolicyDiffCommand;
 import dev.drover.format.InputException;
 import dev.drover.format.Prose;
+import dev.drover.format.ShellCommand;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.protocol.OperatorRequest.ExportState;
+import dev.drover.rules.RuleDirectory;
+import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.SkippedRuleFiles;
@@ -120,8 +120,7 @@ public final class PolicyCommand extends CommandWithSubcommands {
 
   @Command(
       name = "export",
-      description =
-          "Save the rules of a running cluster in a new directory, as they were applied.",
+      description = "Save the rules of a running cluster in a new directory, as they were applied.",
       footer = "  drover policy export current-rules")
   int export(
       @Mixin SiteOption site,

@@ -1,6 +1,5 @@
 package dev.drover.cli.policy;
 
-import java.nio.file.StandardOpenOption;
 import dev.drover.format.DurableFiles;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.RuleFolder;
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.drover.cli.policy;
 
-import dev.drover.rules.migration.RuleMigration;
-import dev.drover.rules.migration.MigratedRules.ConvertedCopy;
-import dev.drover.rules.migration.MigratedRules;
 import dev.drover.format.PrintableText;
 import dev.drover.format.report.JsonObjectWriter;
+import dev.drover.rules.migration.MigratedRules;
+import dev.drover.rules.migration.MigratedRules.ConvertedCopy;
+import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest.Entry;
 import dev.drover.rules.source.RuleCatalogue;

@@ -1,22 +1,22 @@
 package dev.drover.cli.policy;
 
-import dev.drover.rules.source.RuleCatalogue;
-import dev.drover.rules.source.InvalidRulesException.RuleProblem;
-import dev.drover.rules.source.InvalidRulesException;
-import dev.drover.rules.migration.RuleMigration;
-import dev.drover.rules.migration.MigratedRules.ConvertedCopy;
-import dev.drover.rules.migration.MigratedRules;
-import dev.drover.format.PrintableText;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
+import dev.drover.format.PrintableText;
 import dev.drover.format.Prose;
 import dev.drover.format.ShellCommand;
+import dev.drover.rules.migration.MigratedRules;
+import dev.drover.rules.migration.MigratedRules.ConvertedCopy;
+import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.BuiltInRules;
+import dev.drover.rules.source.InvalidRulesException;
+import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.PolicyManifest;
+import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.SafetyRules;
 import dev.drover.rules.source.SkippedRuleFiles;
 import dev.drover.rules.source.StoredRules;
@@ -71,7 +71,8 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "DIR",
       arity = "0..1",
-      description = "A policy, or a copy of the built-in rules (default: the rules of the running cluster).")
+      description =
+          "A policy, or a copy of the built-in rules (default: the rules of the running cluster).")
   private @Nullable Path source;
 
   @Spec private CommandSpec spec;
@@ -243,7 +244,8 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
   }
 
   /** Finds the tests and other files beside rules by their paths, except hidden ones. */
-  private static Map<String, Path> findOtherFiles(Path source, boolean isPolicy) throws IOException, InputException {
+  private static Map<String, Path> findOtherFiles(Path source, boolean isPolicy)
+      throws IOException, InputException {
     Path root = source.toRealPath();
     List<Path> found;
     try (Stream<Path> files = Files.walk(root, MAX_DEPTH)) {

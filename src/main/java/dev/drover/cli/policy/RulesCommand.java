@@ -1,6 +1,5 @@
 package dev.drover.cli.policy;
 
-import dev.drover.rules.RuleDirectory;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.RuleWarnings;
@@ -16,6 +15,7 @@ import dev.drover.format.SpellingSuggestion;
 import dev.drover.loading.DefaultScheduler;
 import dev.drover.loading.SimulationInput;
 import dev.drover.model.status.ClusterState;
+import dev.drover.rules.RuleDirectory;
 import dev.drover.rules.check.RuleCheck;
 import dev.drover.rules.source.OptionReaders;
 import dev.drover.rules.source.Policy;
@@ -215,9 +215,7 @@ public final class RulesCommand implements Callable<Integer> {
     private List<RuleDescription> containingName(RuleCatalogue catalogue) {
       String part = name.toLowerCase(Locale.ROOT);
       return catalogue.rules().stream()
-          .filter(
-              rule ->
-                  rule.name().toLowerCase(Locale.ROOT).contains(part))
+          .filter(rule -> rule.name().toLowerCase(Locale.ROOT).contains(part))
           .toList();
     }
   }

@@ -1,8 +1,8 @@
 package dev.drover.cli.policy;
 
-import dev.drover.rules.RuleDirectory;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UsageException;
+import dev.drover.rules.RuleDirectory;
 import dev.drover.rules.source.FactCatalogue;
 import dev.drover.rules.source.FactCatalogue.FactDescription;
 import dev.drover.rules.source.FactCatalogue.ValueList;
@@ -34,10 +34,7 @@ import picocli.CommandLine.Spec;
     },
     footer = "  drover rules facts Active")
 public final class RulesFactsCommand implements Callable<Integer> {
-  @Parameters(
-      paramLabel = "NAME",
-      arity = "0..1",
-      description = "The name of the fact.")
+  @Parameters(paramLabel = "NAME", arity = "0..1", description = "The name of the fact.")
   private @Nullable String name;
 
   @Option(names = "--markdown", description = "Print all facts as a Markdown page.")
@@ -66,9 +63,7 @@ public final class RulesFactsCommand implements Callable<Integer> {
   }
 
   private FactDescription find(FactCatalogue facts, String wanted) {
-    List<String> names =
-        facts.facts().stream().map(FactDescription::name)
-            .toList();
+    List<String> names = facts.facts().stream().map(FactDescription::name).toList();
     return facts
         .find(wanted)
         .orElseThrow(() -> UsageException.unknownWord(wanted, "the name of a fact", names));

@@ -1,7 +1,7 @@
 package dev.drover.cli.policy;
 
-import dev.drover.rules.RuleDirectory;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.rules.RuleDirectory;
 import dev.drover.rules.compiler.RuleWeights;
 import dev.drover.rules.compiler.RuleWeights.RuleWeight;
 import java.io.PrintWriter;

@@ -1,6 +1,5 @@
 package dev.drover.cli.simulation;
 
-import dev.drover.rules.migration.RuleMigration;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.FailedCommandException;
 import dev.drover.change.ObservationCollector;
@@ -34,6 +33,7 @@ import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ShowState;
 import dev.drover.recording.RecordingFormat;
 import dev.drover.recording.RecordingMask;
+import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.scheduler.IdlePeriodScheduler;
@@ -152,9 +152,7 @@ record ExploredCluster(
             state,
             now,
             planner,
-            new Unsaved(
-                state,
-                rulesFolder == null ? stored.withoutStamp().toFiles() : Map.of()))
+            new Unsaved(state, rulesFolder == null ? stored.withoutStamp().toFiles() : Map.of()))
         .withVotersOf(operator)
         .withAttributesOf(stored.ruleFiles());
   }

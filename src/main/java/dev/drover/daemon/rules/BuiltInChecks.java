@@ -1,7 +1,7 @@
 package dev.drover.daemon.rules;
 
-import dev.drover.rules.migration.RuleMigration;
 import dev.drover.model.plan.ConfigurationChecks;
+import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.StoredRules;

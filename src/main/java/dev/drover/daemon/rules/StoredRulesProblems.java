@@ -1,15 +1,14 @@
 package dev.drover.daemon.rules;
 
-import dev.drover.rules.source.InvalidRulesException.RuleProblem;
-import dev.drover.rules.migration.RuleMigration;
-import dev.drover.rules.migration.MigratedRules.ConvertedCopy;
-import dev.drover.rules.migration.MigratedRules;
-import java.util.Set;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.RemedyKind;
+import dev.drover.rules.migration.MigratedRules;
+import dev.drover.rules.migration.MigratedRules.ConvertedCopy;
+import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException;
+import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.ReplacedRules;
@@ -19,6 +18,7 @@ import dev.drover.rules.source.StoredRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Finds where the rules that a cluster has stored do not fit the built-in rules of this release. It

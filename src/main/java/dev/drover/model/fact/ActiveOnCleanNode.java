@@ -11,5 +11,4 @@ import dev.drover.model.contract.Stage;
  * @param foundOrder as in {@link Active}
  */
 @InternalFact(from = Stage.FENCE)
-public record ActiveOnCleanNode(
-    String resource, String node, int foundOrder) {}
+public record ActiveOnCleanNode(String resource, String node, int foundOrder) {}

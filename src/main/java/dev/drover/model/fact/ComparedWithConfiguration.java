@@ -10,5 +10,4 @@ import dev.drover.model.contract.Stage;
  * @param result the recorded result
  */
 @InternalFact(from = Stage.ACT)
-public record ComparedWithConfiguration(
-    String resource, RecordedResult result) {}
+public record ComparedWithConfiguration(String resource, RecordedResult result) {}

@@ -11,5 +11,4 @@ import dev.drover.model.contract.Stage;
  * @param maximum the limit, 1 or more
  */
 @ConcludedFact(from = Stage.EXECUTE, until = Stage.EXECUTE)
-public record ExecutionLimit(
-    ExecutionLimitKind kind, int maximum) {}
+public record ExecutionLimit(ExecutionLimitKind kind, int maximum) {}

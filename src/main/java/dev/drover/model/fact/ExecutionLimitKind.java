@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-
 /** Lists what can be limited while a transition runs. */
 public enum ExecutionLimitKind {
   /** Actions that run at the same time in the whole cluster. */

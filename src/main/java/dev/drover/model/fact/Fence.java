@@ -15,11 +15,7 @@ import dev.drover.model.contract.Stage;
  */
 @ConcludedFact(from = Stage.FENCE, until = Stage.EXECUTE)
 public record Fence(
-    String node,
-    String action,
-    String reason,
-    int reasonRank,
-    int historyPosition) {
+    String node, String action, String reason, int reasonRank, int historyPosition) {
   private static final int FIRST_DERIVED_RANK = ReasonRank.DERIVED;
 
   /** Fences a node for a reason that is not in a history. */

@@ -15,8 +15,4 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ASSESS)
 public record FencingDeviceDigests(
-    String device,
-    String node,
-    String allDigest,
-    String publicDigest,
-    boolean changed) {}
+    String device, String node, String allDigest, String publicDigest, boolean changed) {}

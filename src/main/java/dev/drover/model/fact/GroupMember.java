@@ -14,8 +14,4 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ASSESS)
 public record GroupMember(
-    String group,
-    String member,
-    String previous,
-    int position,
-    boolean promotable) {}
+    String group, String member, String previous, int position, boolean promotable) {}

@@ -11,10 +11,7 @@ import dev.drover.model.contract.Stage;
  * @param launcherStops whether that resource is active and stops; otherwise it is down
  */
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
-public record GuestNodeNotProbed(
-    String node,
-    String launcher,
-    boolean launcherStops) {
+public record GuestNodeNotProbed(String node, String launcher, boolean launcherStops) {
   public static GuestNodeNotProbed whileLauncherIsDown(String node, String launcher) {
     return new GuestNodeNotProbed(node, launcher, false);
   }

@@ -15,8 +15,4 @@ import dev.drover.model.contract.Stage;
  */
 @InternalFact(from = Stage.ASSESS)
 public record HistoryWithFailureOrMigration(
-    String historyId,
-    String resource,
-    String node,
-    boolean active,
-    int historyPosition) {}
+    String historyId, String resource, String node, boolean active, int historyPosition) {}

@@ -2,8 +2,8 @@ package dev.drover.model.fact;
 
 /**
  * Lists what can decide between instances of a clone with equal scores, if not all of them get a
- * node or are promoted. If nothing does, the lower number comes first. Bundles
- * use the criteria in this order.
+ * node or are promoted. If nothing does, the lower number comes first. Bundles use the criteria in
+ * this order.
  */
 public enum InstanceCriterion {
   /** An instance that is active on a node where it may not stay comes last. */
@@ -19,8 +19,8 @@ public enum InstanceCriterion {
   /** The same as {@link #ON_ALLOWED_NODE}. */
   NOT_BANNED_FROM_CURRENT_NODE,
   /**
-   * An instance that is active on several nodes comes last. {@link #NOT_FAILED} includes
-   * this criterion.
+   * An instance that is active on several nodes comes last. {@link #NOT_FAILED} includes this
+   * criterion.
    */
   ACTIVE_ON_FEWER_NODES,
   /** Has no effect, because the scores of colocated resources always count. */

@@ -16,11 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 @InternalFact(from = Stage.ASSESS)
 public record LacksTicket(
-    String resource,
-    String ticket,
-    @Nullable Role role,
-    String policy,
-    boolean revoked) {
+    String resource, String ticket, @Nullable Role role, String policy, boolean revoked) {
   /** Whether only the promoted role needs the ticket. */
   public boolean isForPromotion() {
     return role == Role.PROMOTED;

@@ -10,8 +10,7 @@ import dev.drover.model.contract.Stage;
  * @param byMaintenance whether maintenance is the reason
  */
 @ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
-public record ManagementSuspended(
-    String resource, boolean byMaintenance) {
+public record ManagementSuspended(String resource, boolean byMaintenance) {
   /** Maintenance is not the reason. */
   public static ManagementSuspended of(String resource) {
     return new ManagementSuspended(resource, false);

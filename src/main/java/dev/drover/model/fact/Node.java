@@ -14,5 +14,4 @@ import dev.drover.model.contract.Stage;
  * @param score the configured score of the node for every resource
  */
 @InputFact(from = Stage.ASSESS)
-public record Node(
-    String id, String name, NodeKind kind, int position, int score) {}
+public record Node(String id, String name, NodeKind kind, int position, int score) {}

@@ -16,8 +16,4 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ASSESS)
 public record RecordedFailCount(
-    String resource,
-    String baseName,
-    String node,
-    int count,
-    long lastFailure) {}
+    String resource, String baseName, String node, int count, long lastFailure) {}

@@ -14,11 +14,7 @@ import dev.drover.model.contract.Stage;
  * @param clears which earlier failures it ends
  */
 @ConcludedFact(from = Stage.ASSESS, until = Stage.ASSESS)
-public record RoleAfterResult(
-    RecordedResult result,
-    Role role,
-    boolean minimum,
-    Clears clears) {
+public record RoleAfterResult(RecordedResult result, Role role, boolean minimum, Clears clears) {
   /**
    * Says which earlier failures a result ends. It never ends a failure with a lasting {@link
    * OnFail}.

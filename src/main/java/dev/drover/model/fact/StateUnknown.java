@@ -18,7 +18,4 @@ import java.util.Set;
  */
 @InputFact(from = Stage.ACT)
 public record StateUnknown(
-    String resource,
-    String node,
-    boolean forAllInstances,
-    Set<String> names) {}
+    String resource, String node, boolean forAllInstances, Set<String> names) {}

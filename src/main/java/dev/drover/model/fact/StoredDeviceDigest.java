@@ -13,7 +13,4 @@ import dev.drover.model.contract.Stage;
  */
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record StoredDeviceDigest(
-    String node,
-    String device,
-    String allDigest,
-    String publicDigest) {}
+    String node, String device, String allDigest, String publicDigest) {}

@@ -19,11 +19,7 @@ import dev.drover.model.contract.Stage;
  */
 @ConcludedFact(from = Stage.FENCE, until = Stage.EXECUTE)
 public record Unclean(
-    String node,
-    String reason,
-    int reasonRank,
-    boolean hasLeft,
-    int historyPosition) {
+    String node, String reason, int reasonRank, boolean hasLeft, int historyPosition) {
   /** Makes a node unclean for a reason that is not in a history. */
   public Unclean(String node, String reason, int reasonRank, boolean hasLeft) {
     this(node, reason, reasonRank, hasLeft, 0);

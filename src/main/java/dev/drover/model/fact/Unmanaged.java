@@ -11,8 +11,7 @@ import dev.drover.model.contract.Stage;
  * @param byMaintenance whether maintenance is the reason
  */
 @InternalFact(from = Stage.ASSESS)
-public record Unmanaged(
-    String resource, String baseName, boolean byMaintenance) {
+public record Unmanaged(String resource, String baseName, boolean byMaintenance) {
   /** Maintenance is not the reason. */
   public static Unmanaged of(String resource, String baseName) {
     return new Unmanaged(resource, baseName, false);

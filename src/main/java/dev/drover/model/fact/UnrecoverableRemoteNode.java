@@ -11,5 +11,4 @@ import dev.drover.model.contract.Stage;
  * @param reasonRank as in {@link Unclean}
  */
 @InternalFact(from = Stage.ACT)
-public record UnrecoverableRemoteNode(
-    String node, String reason, int reasonRank) {}
+public record UnrecoverableRemoteNode(String node, String reason, int reasonRank) {}

@@ -1,23 +1,23 @@
 package dev.drover.rules.check;
 
-import dev.drover.rules.source.PolicyManifest;
-import dev.drover.rules.source.StoredRules;
-import dev.drover.rules.migration.RuleMigration;
-import dev.drover.rules.RuleDirectory;
-import java.util.Set;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.fact.ClusterProblem;
+import dev.drover.rules.RuleDirectory;
 import dev.drover.rules.compiler.SuspiciousRuleFinder;
+import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.Policy;
+import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.ReplacedRules;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.SafetyRules;
+import dev.drover.rules.source.StoredRules;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -38,7 +38,8 @@ public record LikelyMistakes(List<RuleProblem> inRules, List<String> ofDirectory
         SuspiciousRuleFinder.of(builtIn).find(rules),
         Policy.read(folder, unsaved)
             .map(policy -> checkManifest(policy, builtIn))
-            .orElseGet(() -> checkCopy(RuleFolder.readWholeCopy(folder).withTexts(unsaved), builtIn)));
+            .orElseGet(
+                () -> checkCopy(RuleFolder.readWholeCopy(folder).withTexts(unsaved), builtIn)));
   }
 
   /** Returns all warnings as text. */

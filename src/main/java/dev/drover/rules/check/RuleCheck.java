@@ -1,8 +1,8 @@
 package dev.drover.rules.check;
 
-import dev.drover.rules.compiler.ShadowedFacts;
 import dev.drover.rules.RuleDirectory;
 import dev.drover.rules.RuleEngine;
+import dev.drover.rules.compiler.ShadowedFacts;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleNotice;

@@ -20,11 +20,8 @@ import java.util.zip.CRC32;
  * @param ruleNames the names of the rules in each compiled part, by the key of the part
  */
 public record CompiledRules(
-    List<String> modelClasses,
-    Map<String, byte[]> classes,
-    Map<String, List<String>> ruleNames) {
-  public static final CompiledRules NONE =
-      new CompiledRules(List.of(), Map.of(), Map.of());
+    List<String> modelClasses, Map<String, byte[]> classes, Map<String, List<String>> ruleNames) {
+  public static final CompiledRules NONE = new CompiledRules(List.of(), Map.of(), Map.of());
 
   private static final int MAX_COUNT = 1_000_000;
 

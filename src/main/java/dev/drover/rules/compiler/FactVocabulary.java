@@ -1,6 +1,5 @@
 package dev.drover.rules.compiler;
 
-import java.util.Collection;
 import dev.drover.rules.source.RuleFolder;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -12,6 +11,7 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.LinkedHashSet;
@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the facts and members that rules can use. It serves to explain wrong names,
- * and to complete names in an editor.
+ * Lists the facts and members that rules can use. It serves to explain wrong names, and to complete
+ * names in an editor.
  */
 public final class FactVocabulary {
   private static final String MODEL_FOLDER = "dev/drover/model";

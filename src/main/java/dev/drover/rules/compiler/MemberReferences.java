@@ -9,6 +9,7 @@ import com.github.javaparser.ast.expr.NameExpr;
 import com.github.javaparser.ast.expr.SimpleName;
 import dev.drover.rules.source.RuleFolder.RuleFile;
 import dev.drover.rules.source.RuleSourceText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,7 +21,6 @@ import org.drools.mvel.parser.ast.expr.HalfPointFreeExpr;
 import org.drools.mvel.parser.ast.expr.PointFreeExpr;
 import org.jspecify.annotations.Nullable;
 import org.kie.internal.builder.conf.LanguageLevelOption;
-import java.util.ArrayList;
 
 /** Finds where a rule file names a field or method, and the type to which that belongs. */
 public final class MemberReferences {
@@ -79,8 +79,8 @@ public final class MemberReferences {
   }
 
   /**
-   * Finds the members in one expression. The parser does not keep the positions of
-   * names in conditions. Each name is therefore searched in the text, behind the previous one.
+   * Finds the members in one expression. The parser does not keep the positions of names in
+   * conditions. Each name is therefore searched in the text, behind the previous one.
    */
   private final class ExpressionSearch {
     private final ExpressionTypes types;

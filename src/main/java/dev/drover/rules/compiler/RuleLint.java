@@ -26,7 +26,8 @@ final class RuleLint {
       Pattern.compile("(?m)^[ \\t]*import\\s+(static\\s+|function\\s+)?([\\w.*]+)");
   private static final Pattern ALLOWED_IMPORT =
       Pattern.compile(
-          AllowedReferences.FACT_PACKAGES + "|java\\.util\\.(?:\\w+|\\*)|java\\.time\\.(?:Instant|Duration)");
+          AllowedReferences.FACT_PACKAGES
+              + "|java\\.util\\.(?:\\w+|\\*)|java\\.time\\.(?:Instant|Duration)");
   private static final Pattern PACKAGE = Pattern.compile("(?m)^[ \\t]*package\\s+([\\w.]+)");
 
   private RuleLint() {}

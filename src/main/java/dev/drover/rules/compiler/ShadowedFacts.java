@@ -1,9 +1,9 @@
 package dev.drover.rules.compiler;
 
-import dev.drover.rules.source.RuleFingerprint;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
+import dev.drover.rules.source.RuleFingerprint;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
 import dev.drover.rules.source.RuleNotice;

@@ -1,29 +1,29 @@
 package dev.drover.rules.migration;
 
-import dev.drover.rules.migration.MigratedRules.ConvertedCopy;
-import dev.drover.rules.source.StageNames;
-import java.util.Optional;
 import dev.drover.format.yaml.YamlNode.TextPosition;
+import dev.drover.rules.migration.MigratedRules.ConvertedCopy;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.PolicyManifest.Change;
 import dev.drover.rules.source.PolicyManifest.Entry;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
+import dev.drover.rules.source.StageNames;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * Converts a whole copy of the built-in rules into a policy with the same edits.
  *
- * <p>A rule that is as in the copied release or a later one is dropped, an edited one replaces the built-in rule, a
- * deleted one is disabled, and an added one is kept. If several rules have become one built-in
- * rule, an edit of one of them keeps all of them.
+ * <p>A rule that is as in the copied release or a later one is dropped, an edited one replaces the
+ * built-in rule, a deleted one is disabled, and an added one is kept. If several rules have become
+ * one built-in rule, an edit of one of them keeps all of them.
  */
 final class CopyConversion {
   private final ReleaseHistory history;
@@ -103,7 +103,8 @@ final class CopyConversion {
     Map<String, List<RuleDescription>> bySuccessor = new LinkedHashMap<>();
     for (RuleDescription rule : writtenRules.keySet()) {
       bySuccessor
-          .computeIfAbsent(history.successorOf(FormerRuleNames.currentName(rule)), name -> new ArrayList<>())
+          .computeIfAbsent(
+              history.successorOf(FormerRuleNames.currentName(rule)), name -> new ArrayList<>())
           .add(rule);
     }
     Map<String, List<String>> originalNames =

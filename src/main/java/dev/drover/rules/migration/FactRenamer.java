@@ -110,7 +110,10 @@ final class FactRenamer {
   private RuleFile renameMembers(RuleFile file, List<RuleEdit> edits) {
     TextEdits members = new TextEdits(file);
     // Most files need not be parsed, which takes long.
-    if (POSSIBLE_MEMBER.matcher(members.code()).results().anyMatch(word -> names.isMember(word.group()))) {
+    if (POSSIBLE_MEMBER
+        .matcher(members.code())
+        .results()
+        .anyMatch(word -> names.isMember(word.group()))) {
       for (MemberReference member : MemberReferences.find(file, vocabulary)) {
         names
             .currentMember(member.owner(), member.name())

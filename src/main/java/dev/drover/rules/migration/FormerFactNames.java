@@ -50,7 +50,9 @@ final class FormerFactNames {
     return new FormerFactNames(ROWS);
   }
 
-  /** Returns only the names that a release still accepted, because it may have reused the others. */
+  /**
+   * Returns only the names that a release still accepted, because it may have reused the others.
+   */
   static FormerFactNames acceptedBy(String release) {
     return new FormerFactNames(
         ROWS.stream()

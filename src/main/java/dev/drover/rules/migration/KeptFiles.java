@@ -39,7 +39,12 @@ final class KeptFiles {
           RuleCatalogue.withEditedRules(
                   file, rule -> kept.contains(rule) ? renamed(rule, writtenNames) : marked(rule))
               .text();
-      String text = DROPPED_WITH_COMMENTS.matcher(marked).replaceAll(found -> lineBreaksOf(found.group())).stripTrailing() + "\n";
+      String text =
+          DROPPED_WITH_COMMENTS
+                  .matcher(marked)
+                  .replaceAll(found -> lineBreaksOf(found.group()))
+                  .stripTrailing()
+              + "\n";
       if (!codeWithoutImports(text).isBlank()) {
         files.put(file.name(), text);
       }

@@ -1,13 +1,12 @@
 package dev.drover.rules.migration;
 
-import dev.drover.format.yaml.ProblemCollector;
-import dev.drover.format.yaml.YamlTreeReader;
-import java.util.regex.Pattern;
 import dev.drover.format.InputException;
+import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlEditor;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNode.Mapping;
 import dev.drover.format.yaml.YamlNodes;
+import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.PolicyManifest.Change;
 import dev.drover.rules.source.PolicyManifest.Entry;
@@ -16,6 +15,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Replaces entries in the text of a manifest, and keeps its comments and layout. */

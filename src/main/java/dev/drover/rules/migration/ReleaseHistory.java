@@ -1,7 +1,7 @@
 package dev.drover.rules.migration;
 
-import dev.drover.rules.source.RuleResources;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
+import dev.drover.rules.source.RuleResources;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -54,10 +54,7 @@ record ReleaseHistory(List<Release> releases, Map<String, String> successors) {
     Release origin = releases.get(0);
     long mostRules = 0;
     for (Release release : releases) {
-      long rules =
-          copy.stream()
-              .filter(release::contains)
-              .count();
+      long rules = copy.stream().filter(release::contains).count();
       if (rules > mostRules) {
         origin = release;
         mostRules = rules;

@@ -31,7 +31,8 @@ import java.util.stream.Stream;
  */
 final class RetiredFacts {
   private static final String PACKAGE = TaskOrder.class.getPackageName() + ".";
-  private static final String FORMER_PACKAGE = "dev\\s*\\.\\s*drover\\s*\\.\\s*model\\s*\\.\\s*fact\\s*\\.\\s*";
+  private static final String FORMER_PACKAGE =
+      "dev\\s*\\.\\s*drover\\s*\\.\\s*model\\s*\\.\\s*fact\\s*\\.\\s*";
 
   /**
    * Describes the files that some retired facts need.

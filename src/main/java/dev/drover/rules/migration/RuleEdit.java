@@ -1,7 +1,7 @@
 package dev.drover.rules.migration;
 
-import java.util.regex.Pattern;
 import java.util.Comparator;
+import java.util.regex.Pattern;
 
 /**
  * Describes a place where a user's files have a name of an earlier release.

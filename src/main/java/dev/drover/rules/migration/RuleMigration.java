@@ -1,6 +1,5 @@
 package dev.drover.rules.migration;
 
-import java.util.Map;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
@@ -11,6 +10,7 @@ import dev.drover.rules.source.StoredRules;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;

@@ -31,9 +31,7 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
 
   /** Finds a fact by its name. */
   public Optional<FactDescription> find(String name) {
-    return facts.stream()
-        .filter(fact -> fact.name().equals(name))
-        .findFirst();
+    return facts.stream().filter(fact -> fact.name().equals(name)).findFirst();
   }
 
   /** The named values that the fields of a fact can have. */
@@ -58,9 +56,7 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
           factories = new ArrayList<>();
           methods = new ArrayList<>();
           FactContract contract = new FactContract(cells[3], cells[4], cells[5]);
-          facts.add(
-              new FactDescription(
-                  cells[1], cells[2], contract, fields, factories, methods));
+          facts.add(new FactDescription(cells[1], cells[2], contract, fields, factories, methods));
         }
         case FIELD -> fields.add(new FactDescription.Field(cells[1], cells[2], cells[3]));
         case FACTORY -> factories.add(new FactDescription.Factory(cells[1], cells[2], cells[3]));

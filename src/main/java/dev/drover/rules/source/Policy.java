@@ -123,8 +123,7 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
   /** Returns what the manifest does with each built-in rule, by the rule's name. */
   private Map<String, Change> findChanges(
       RuleCatalogue builtIn, List<RuleDescription> own, Consumer<RuleProblem> problems) {
-    Set<String> ownNames =
-        own.stream().map(RuleDescription::name).collect(Collectors.toSet());
+    Set<String> ownNames = own.stream().map(RuleDescription::name).collect(Collectors.toSet());
     Map<String, Change> changes = new HashMap<>();
     for (Entry entry : manifest.entries()) {
       String name = entry.rule();

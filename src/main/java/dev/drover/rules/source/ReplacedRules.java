@@ -34,11 +34,7 @@ public final class ReplacedRules {
     return RuleCatalogue.of(policy.ownRules()).rules().stream()
         .filter(own -> replaced.contains(own.name()))
         .flatMap(
-            own ->
-                today
-                    .find(own.name())
-                    .filter(rule -> hasChanged(rule, own, upgraded))
-                    .stream())
+            own -> today.find(own.name()).filter(rule -> hasChanged(rule, own, upgraded)).stream())
         .map(ReplacedRules::toProblem)
         .toList();
   }

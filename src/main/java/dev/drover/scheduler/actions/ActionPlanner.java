@@ -1,13 +1,13 @@
 package dev.drover.scheduler.actions;
 
-import dev.drover.model.fact.RoleDue;
-import dev.drover.model.fact.PromoteAgain;
 import dev.drover.model.Role;
 import dev.drover.model.fact.BundleReplica;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.MigrationInCycle;
 import dev.drover.model.fact.NeedsPrimary;
 import dev.drover.model.fact.Part;
+import dev.drover.model.fact.PromoteAgain;
+import dev.drover.model.fact.RoleDue;
 import dev.drover.model.fact.RunningMigration;
 import dev.drover.model.fact.RunsInside;
 import dev.drover.model.plan.Action;

@@ -1,28 +1,28 @@
 package dev.drover.scheduler.actions;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Comparator;
-import dev.drover.rules.RuleSession;
-import dev.drover.model.fact.StartNotAllowed;
-import dev.drover.model.fact.OrderEffectKind;
-import dev.drover.model.fact.OrderEffect;
 import dev.drover.model.Role;
 import dev.drover.model.fact.Cause;
 import dev.drover.model.fact.Interrupted;
+import dev.drover.model.fact.OrderEffect;
+import dev.drover.model.fact.OrderEffectKind;
 import dev.drover.model.fact.Pinned;
 import dev.drover.model.fact.RestartDue;
 import dev.drover.model.fact.RoleBlocked;
+import dev.drover.model.fact.StartNotAllowed;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.ordering.Step;
 import dev.drover.scheduler.ordering.Step.Status;
 import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds what follows from each {@link OrderEffect} for the steps that are due or possible. */
 final class OrderEffects {

@@ -52,10 +52,7 @@ final class ReasonWarnings {
     // The later sources are expensive, and seldom needed.
     List<Supplier<Stream<String>>> sources =
         action == null ? sourcesFor(expected.subject(), step) : sourcesFor(action, step);
-    if (sources.stream()
-        .anyMatch(
-            source ->
-                DecisionReasons.anyContains(source.get(), words))) {
+    if (sources.stream().anyMatch(source -> DecisionReasons.anyContains(source.get(), words))) {
       return Optional.empty();
     }
     String problem =

@@ -1,17 +1,17 @@
 package dev.drover.daemon.rules;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.format.ShellCommand;
 import dev.drover.model.fact.ClusterProblem;
+import dev.drover.rules.migration.FirstReleaseCopy;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.ReplacedRules;
 import dev.drover.rules.source.StoredRules;
-import dev.drover.rules.migration.FirstReleaseCopy;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The status warns of stored rules that do not fit this release. */

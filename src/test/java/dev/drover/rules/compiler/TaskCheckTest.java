@@ -1,6 +1,5 @@
 package dev.drover.rules.compiler;
 
-import dev.drover.rules.source.RuleFingerprint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.model.fact.Tasks;
@@ -10,6 +9,7 @@ import dev.drover.model.task.TaskRange;
 import dev.drover.rules.RuleFolderWriter;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleCatalogue;
+import dev.drover.rules.source.RuleFingerprint;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
 import dev.drover.rules.source.TaskConstants;

@@ -1,10 +1,9 @@
 package dev.drover.rules.migration;
 
-import dev.drover.rules.migration.MigratedRules.ConvertedCopy;
-import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.levels.TestLevel;
+import dev.drover.rules.migration.MigratedRules.ConvertedCopy;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.PolicyManifest.Entry;
 import dev.drover.rules.source.RuleCatalogue;
@@ -13,6 +12,7 @@ import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.StoredRules;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -136,7 +136,10 @@ class CopyConversionTest {
 
   private static void assertIsValidPolicy(MigratedRules result) {
     List<Object> problems = new ArrayList<>();
-    StoredRules.ofFiles(result.rules().toFiles()).policy().orElseThrow().extend(BUILT_IN, problems::add);
+    StoredRules.ofFiles(result.rules().toFiles())
+        .policy()
+        .orElseThrow()
+        .extend(BUILT_IN, problems::add);
     assertThat(problems).isEmpty();
   }
 }

@@ -1,11 +1,10 @@
 package dev.drover.rules.migration;
 
-import dev.drover.rules.migration.MigratedRules.ConvertedCopy;
-import dev.drover.rules.RuleDirectory;
-import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.levels.TestLevel;
+import dev.drover.rules.RuleDirectory;
+import dev.drover.rules.migration.MigratedRules.ConvertedCopy;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.PolicyManifest.Entry;
 import dev.drover.rules.source.RuleCatalogue;
@@ -16,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;

@@ -1,10 +1,10 @@
 package dev.drover.rules.migration;
 
-import dev.drover.rules.source.RuleFolder;
-import java.nio.file.Path;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -30,7 +30,11 @@ public final class MigratedFolder {
     List<Object> problems = new ArrayList<>();
     RuleCatalogue rules =
         RuleCatalogue.of(
-            migrate(files).rules().policy().orElseThrow().extend(BuiltInRules.read(), problems::add));
+            migrate(files)
+                .rules()
+                .policy()
+                .orElseThrow()
+                .extend(BuiltInRules.read(), problems::add));
     assertThat(problems).isEmpty();
     return rules.rules().stream().map(RuleDescription::name).toList();
   }
@@ -49,7 +53,8 @@ public final class MigratedFolder {
   static String run(Object... words) {
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text, true);
-    int exitCode = Drover.run(out, out, Stream.of(words).map(String::valueOf).toArray(String[]::new));
+    int exitCode =
+        Drover.run(out, out, Stream.of(words).map(String::valueOf).toArray(String[]::new));
     assertThat(exitCode).as(text::toString).isZero();
     return text.toString();
   }

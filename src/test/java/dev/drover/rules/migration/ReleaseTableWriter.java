@@ -1,8 +1,8 @@
 package dev.drover.rules.migration;
 
-import dev.drover.rules.source.RuleFingerprint;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
+import dev.drover.rules.source.RuleFingerprint;
 import dev.drover.rules.source.RuleFolder;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;

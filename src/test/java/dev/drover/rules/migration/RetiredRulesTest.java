@@ -1,6 +1,5 @@
 package dev.drover.rules.migration;
 
-import java.util.Objects;
 import static dev.drover.rules.migration.MigratedFolder.ruleNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,9 +45,7 @@ class RetiredRulesTest {
         new FirstReleaseCopy()
             .edit("6-order/restart.drl", "insertLogical(", "insertLogical((Object) ");
 
-    assertThat(ruleNames(copy.files()))
-        .contains(RETIRED, OTHER)
-        .doesNotContain(SUCCESSOR);
+    assertThat(ruleNames(copy.files())).contains(RETIRED, OTHER).doesNotContain(SUCCESSOR);
     assertThat(Objects.requireNonNull(copy.convert().copy()).entries())
         .extracting(Entry::rule)
         .contains(RETIRED)
@@ -59,9 +57,7 @@ class RetiredRulesTest {
     FirstReleaseCopy copy = new FirstReleaseCopy();
     copy.files().remove("6-order/restart.drl");
 
-    assertThat(ruleNames(copy.files()))
-        .contains(OTHER)
-        .doesNotContain(SUCCESSOR);
+    assertThat(ruleNames(copy.files())).contains(OTHER).doesNotContain(SUCCESSOR);
   }
 
   @Test

@@ -125,12 +125,16 @@ class RuleMigrationTest {
   @Test
   void everyFormerNameLeadsToACurrentOne() {
     FactVocabulary facts = FactVocabulary.ofModel().withTypes(RetiredFacts.types());
-    for (String line : RuleResources.read("migration/former-fact-names.tsv").lines().skip(1).toList()) {
+    for (String line :
+        RuleResources.read("migration/former-fact-names.tsv").lines().skip(1).toList()) {
       String[] cells = line.split("\t", -1);
       if (cells[0].isEmpty()) {
         assertThat(facts.typeNames()).as(line).contains(cells[2]);
       } else {
-        assertThat(membersOf(findOwner(cells[0], facts))).as(line).contains(cells[2]).doesNotContain(cells[1]);
+        assertThat(membersOf(findOwner(cells[0], facts)))
+            .as(line)
+            .contains(cells[2])
+            .doesNotContain(cells[1]);
       }
     }
   }

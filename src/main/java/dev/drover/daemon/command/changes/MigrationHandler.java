@@ -168,7 +168,9 @@ public final class MigrationHandler {
     }
   }
 
-  /** Whether rules keep managing during a migration, because a policy has changed those about it. */
+  /**
+   * Whether rules keep managing during a migration, because a policy has changed those about it.
+   */
   static boolean isDisregarded(TransitionPlanner rules, ClusterState state, Instant now) {
     if (MigrationPhase.of(state.configuration()) != MigrationPhase.STARTED) {
       return false;

@@ -1,9 +1,9 @@
 package dev.drover.rules.migration.fact;
 
-import dev.drover.model.fact.RestartsWith;
-import dev.drover.model.fact.OrderPair;
 import dev.drover.model.fact.DependsOn;
+import dev.drover.model.fact.OrderPair;
 import dev.drover.model.fact.Precedes;
+import dev.drover.model.fact.RestartsWith;
 import dev.drover.model.fact.RunsWithout;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -19,8 +19,7 @@ import java.util.Set;
  * @param pair the ordered pair of actions
  * @param dependencyTypes what the order means, in the terms of earlier releases; not empty
  */
-public record OrderPairDependency(
-    OrderPair pair, Set<DependencyType> dependencyTypes) {
+public record OrderPairDependency(OrderPair pair, Set<DependencyType> dependencyTypes) {
   public OrderPairDependency {
     // keeps the order of the enum, so that every run prints the set alike
     dependencyTypes = Collections.unmodifiableSet(EnumSet.copyOf(dependencyTypes));
@@ -34,7 +33,9 @@ public record OrderPairDependency(
         && pair.nextAction() != null;
   }
 
-  /** Whether the next resource may run without the first, although the constraint says otherwise. */
+  /**
+   * Whether the next resource may run without the first, although the constraint says otherwise.
+   */
   public boolean waivesDependency() {
     return pair.isDependency() && dependencyTypes.contains(DependencyType.UNLESS_FIRST_BLOCKED);
   }

@@ -1,11 +1,11 @@
 package dev.drover.rules.migration.fact;
 
-import dev.drover.model.task.Task;
-import java.util.List;
-import dev.drover.model.fact.NodeActions;
 import dev.drover.model.fact.ConnectionOrder;
+import dev.drover.model.fact.NodeActions;
+import dev.drover.model.task.Task;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 
 /**

@@ -1,7 +1,7 @@
 package dev.drover.rules.migration.fact;
 
-import dev.drover.model.fact.CutOff;
 import dev.drover.model.fact.ConnectionOrder;
+import dev.drover.model.fact.CutOff;
 
 /**
  * States how the connection to a remote node will be during this transition. This is the former

@@ -1,6 +1,5 @@
 package dev.drover.rules.migration.fact;
 
-
 /**
  * A resource may start without quorum and without the fencing of lost nodes.
  *

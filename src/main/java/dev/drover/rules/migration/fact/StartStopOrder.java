@@ -1,7 +1,7 @@
 package dev.drover.rules.migration.fact;
 
-import dev.drover.model.fact.Precedes;
 import dev.drover.model.fact.DependsOn;
+import dev.drover.model.fact.Precedes;
 import dev.drover.model.fact.RestartsWith;
 import java.util.Set;
 
