@@ -168,11 +168,6 @@ Signers:
       does not follow it. Check both. Without a new block, the signer can safely
       resume only on the node that signed last, and only if that has not rebooted.
       If the chain is merely idle, send a transaction.
-  handover-unsupported:
-    see: docs/upgrade.md
-    text: |-
-      The stored rules lack the handover. Convert the copy of the rules with
-      `drover policy upgrade`.
   block-time-ahead:
     see: docs/validator.md
     text: |-
@@ -425,8 +420,8 @@ The cluster:
   rules-outdated:
     see: docs/upgrade.md
     text: |-
-      The stored rules do not fit this release. Apply a corrected policy, or
-      convert a whole copy of the rules with `drover policy upgrade`.
+      The stored rules do not fit this release. Save them with
+      `drover policy export`, correct them, and apply them again.
   safety-rule-disabled:
     see: docs/writing-rules.md
     text: |-

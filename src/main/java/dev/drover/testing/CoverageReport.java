@@ -1,6 +1,7 @@
 package dev.drover.testing;
 
 import dev.drover.rules.RuleCoverage;
+import dev.drover.rules.RuleDirectory;
 import dev.drover.rules.compiler.SuspiciousRuleFinder;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleCatalogue;
@@ -25,7 +26,7 @@ public record CoverageReport(String text, int percent) {
    * @param shippedFolder the built-in rules
    */
   public static CoverageReport of(RuleCoverage coverage, Path folder, Path shippedFolder) {
-    RuleFolder rules = RuleFolder.read(folder);
+    RuleFolder rules = RuleDirectory.read(folder);
     RuleFolder shippedRules = RuleFolder.read(shippedFolder);
     List<RuleDescription> tested = RuleCatalogue.of(rules).rules();
     List<RuleDescription> own = UnfiredRules.findOwn(rules, shippedRules);

@@ -3,15 +3,12 @@ package dev.drover.analysis.signer;
 import dev.drover.analysis.observation.ClusterObservation;
 import dev.drover.analysis.observation.ProblemSearch;
 import dev.drover.controller.signer.BlockReports;
-import dev.drover.model.config.Configuration;
-import dev.drover.model.fact.AwaitsHandover;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.signer.HandoverWait;
 import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.status.NodeState;
-import dev.drover.rules.source.StoredRules;
 import java.time.Instant;
 import java.util.List;
 
@@ -22,29 +19,6 @@ public final class HandoverProblems extends ProblemSearch {
 
   public HandoverProblems(ClusterObservation observation) {
     super(observation);
-  }
-
-  /** Returns a problem for each signer, if the stored rules are a copy from before the handover. */
-  public static List<ClusterProblem> findMissingRules(
-      Configuration configuration, StoredRules rules) {
-    String fact = AwaitsHandover.class.getSimpleName();
-    if (rules.isBuiltIn()
-        || rules.isPolicy()
-        || rules.entries().values().stream().anyMatch(file -> file.contains(fact))) {
-      return List.of();
-    }
-    String text =
-        "The cluster's copy of the rules lacks the handover. The safety gate still enforces it, but %s may then stay down after a move";
-    return SignerConfig.in(configuration).stream()
-        .map(SignerConfig::resource)
-        .map(
-            name ->
-                ClusterProblem.warning(
-                    ProblemId.HANDOVER_UNSUPPORTED,
-                    name,
-                    text.formatted(name),
-                    RemedyKind.UPGRADE_POLICY.of()))
-        .toList();
   }
 
   public List<ClusterProblem> find() {

@@ -3,6 +3,7 @@ package dev.drover.cli.common;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.RuleCoverage;
+import dev.drover.rules.RuleDirectory;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException;
@@ -69,7 +70,7 @@ public final class RuleReview {
   }
 
   private Recording startRecording(Function<List<RuleDescription>, RuleCoverage> coverage) {
-    RuleFolder rules = RuleFolder.read(folder);
+    RuleFolder rules = RuleDirectory.read(folder);
     List<RuleDescription> own = RuleCatalogue.of(rules).rulesNotIn(BuiltInRules.read());
     Recording started = new Recording(rules, own, coverage.apply(own));
     recording = started;

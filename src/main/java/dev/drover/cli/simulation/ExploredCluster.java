@@ -33,6 +33,7 @@ import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ShowState;
 import dev.drover.recording.RecordingFormat;
 import dev.drover.recording.RecordingMask;
+import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.scheduler.IdlePeriodScheduler;
@@ -141,6 +142,7 @@ record ExploredCluster(
         rulesFolder != null
             ? planner(SchedulerLoader.loadInBackground(rulesFolder, err).get())
             : plannerOfCluster(snapshot.rules(), operator.timeouts().restart(), err);
+    StoredRules stored = RuleMigration.migrate(new StoredRules(snapshot.rules())).rules();
     // The clock of this machine may be behind those of the members.
     Instant now =
         Collections.max(
@@ -150,11 +152,9 @@ record ExploredCluster(
             state,
             now,
             planner,
-            new Unsaved(
-                state,
-                rulesFolder == null ? new StoredRules(snapshot.rules()).toFiles() : Map.of()))
+            new Unsaved(state, rulesFolder == null ? stored.withoutStamp().toFiles() : Map.of()))
         .withVotersOf(operator)
-        .withAttributesOf(new StoredRules(snapshot.rules()).ruleFiles());
+        .withAttributesOf(stored.ruleFiles());
   }
 
   private static ClusterStateSnapshot readSnapshot(CommandSession session)

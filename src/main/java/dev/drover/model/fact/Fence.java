@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
@@ -16,12 +15,7 @@ import dev.drover.model.contract.Stage;
  */
 @ConcludedFact(from = Stage.FENCE, until = Stage.EXECUTE)
 public record Fence(
-    String node,
-    String action,
-    String reason,
-    @FormerName("rank") int reasonRank,
-    int historyPosition) {
-  @FormerName("LATER")
+    String node, String action, String reason, int reasonRank, int historyPosition) {
   private static final int FIRST_DERIVED_RANK = ReasonRank.DERIVED;
 
   /** Fences a node for a reason that is not in a history. */
@@ -30,7 +24,6 @@ public record Fence(
   }
 
   /** Whether the reason comes from a report of a node. */
-  @FormerName("isBecauseOfReports")
   public boolean isReasonReported() {
     return reasonRank < FIRST_DERIVED_RANK;
   }

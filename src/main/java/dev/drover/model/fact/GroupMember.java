@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
@@ -15,8 +14,4 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ASSESS)
 public record GroupMember(
-    String group,
-    String member,
-    String previous,
-    @FormerName("place") int position,
-    boolean promotable) {}
+    String group, String member, String previous, int position, boolean promotable) {}

@@ -1,6 +1,5 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 import java.util.Set;
@@ -19,7 +18,4 @@ import java.util.Set;
  */
 @InputFact(from = Stage.ACT)
 public record StateUnknown(
-    String resource,
-    String node,
-    @FormerName("entirely") boolean forAllInstances,
-    Set<String> names) {}
+    String resource, String node, boolean forAllInstances, Set<String> names) {}

@@ -113,7 +113,7 @@ public final class SuspiciousRuleFinder {
       RuleFolder folder, FactVocabulary vocabulary, List<RuleProblem> problems) {
     List<RuleOutline> outlines = new ArrayList<>();
     RuleCompiler.forEachFile(
-        RuleCompiler.translate(folder, new ArrayList<>()),
+        RuleCompiler.translate(folder),
         (file, parsed) -> {
           problems.addAll(OptionCheck.check(file, parsed, vocabulary));
           problems.addAll(TextOrderCheck.check(file, parsed, vocabulary));

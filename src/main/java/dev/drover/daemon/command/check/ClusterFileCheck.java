@@ -44,14 +44,22 @@ public final class ClusterFileCheck {
   }
 
   /**
+   * Checks the releases of the nodes that a configuration names.
+   *
+   * @throws IllegalArgumentException if a node is unsupported
+   */
+  public void checkNodes(Configuration configuration) {
+    protocolVersions.requireSupported(
+        configuration.nodes().stream().map(NodeConfig::name).toList());
+  }
+
+  /**
    * Checks the options that a file adds to the present one. Those of the present file were accepted
    * before, so they do not prevent changes.
    *
-   * @throws IllegalArgumentException if such an option is invalid, or a node is unsupported
+   * @throws IllegalArgumentException if such an option is invalid
    */
   public void checkAddedOptions(String name, Configuration configuration, Configuration present) {
-    protocolVersions.requireSupported(
-        configuration.nodes().stream().map(NodeConfig::name).toList());
     checkOtherSignerCodes(name, configuration, present);
     checkHealthChecks(name, configuration);
     checkSecretFiles(name, configuration, present);
