@@ -69,6 +69,7 @@ public final class RuleMigration {
         stored.stamp().map(FormerFactNames::acceptedBy).orElseGet(FormerFactNames::all);
     FactRenamer renamer = new FactRenamer(names, files.rules());
     files.rules().files().forEach(file -> files.update(renamer.rename(file, edits)));
+    MovedClasses.requalify(files, edits);
     RetiredFacts.bridge(files, edits);
     ManifestMigration.migrate(files, edits);
     Map<String, String> originals = stored.toFiles();

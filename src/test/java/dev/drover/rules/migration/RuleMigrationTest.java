@@ -4,16 +4,23 @@ import static dev.drover.rules.migration.MigratedFolder.migrate;
 import static dev.drover.rules.migration.MigratedFolder.ruleNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.rules.RuleEngine;
 import dev.drover.rules.compiler.FactVocabulary;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.RuleResources;
 import dev.drover.rules.source.StoredRules;
+import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stored rules get today's names, and keep everything else. */
 class RuleMigrationTest {
@@ -88,6 +95,30 @@ class RuleMigrationTest {
     assertThat(migrate(Map.of("policy.yaml", "", OWN, text)).edits())
         .extracting(edit -> edit.line() + ":" + edit.column() + " " + edit.found())
         .containsExactly("3:3 Verdict", "3:20 happened", "3:29 track");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ValidatorKey", "*"})
+  void importOfAMovedClassStillCompiles(String imported, @TempDir Path policy) throws IOException {
+    String text =
+        """
+        import dev.drover.model.config.%s;
+        import dev.drover.model.fact.*;
+
+        rule "Own"
+        when
+          NodeAttribute(name == ValidatorKey.ADDRESS, $n : node)
+        then
+          insertLogical(new RecheckAt(1));
+        end
+        """
+            .formatted(imported);
+    Files.writeString(policy.resolve("policy.yaml"), "");
+    Files.createDirectory(policy.resolve("3-score"));
+
+    Files.writeString(policy.resolve(OWN), filesAfter(Map.of("policy.yaml", "", OWN, text)).get(OWN));
+
+    assertThat(RuleEngine.load(policy).catalogue().rules()).anyMatch(rule -> rule.name().equals("Own"));
   }
 
   @Test

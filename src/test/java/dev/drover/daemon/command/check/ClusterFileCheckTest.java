@@ -17,11 +17,11 @@ class ClusterFileCheckTest {
     Configuration file = ClusterFileReader.read("{nodes: [a, b, w]}", "test").configuration();
     NodeProtocolVersions versions = new NodeProtocolVersions("a", warning -> {});
     var check = new ClusterFileCheck(() -> List.of("a", "b"), versions);
-    check.checkAddedOptions("c.yaml", file, file);
+    check.checkNodes(file);
 
     versions.recordVersion("w", new LogStatus("w", 1, "6c2f", true, false, false, 6, true));
 
-    assertThatThrownBy(() -> check.checkAddedOptions("c.yaml", file, file))
+    assertThatThrownBy(() -> check.checkNodes(file))
         .hasMessageContaining("w runs a release before 0.7.0");
   }
 
