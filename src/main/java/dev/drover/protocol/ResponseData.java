@@ -55,12 +55,25 @@ public record ResponseData(
       @Nullable CommittedChange change,
       boolean isUnknownCommand,
       @Nullable NodeList nodes) {
-    this(configuration, preview, change, isUnknownCommand, nodes, null, null, null, null, null, null);
+    this(
+        configuration,
+        preview,
+        change,
+        isUnknownCommand,
+        nodes,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   /** Creates the data with which a daemon reports its condition. */
-  public static ResponseData ofDaemon(@Nullable String release, @Nullable String disabledUnit, @Nullable String unloadableRules) {
-    return new ResponseData(null, null, null, false, null, release, disabledUnit, unloadableRules, null, null, null);
+  public static ResponseData ofDaemon(
+      @Nullable String release, @Nullable String disabledUnit, @Nullable String unloadableRules) {
+    return new ResponseData(
+        null, null, null, false, null, release, disabledUnit, unloadableRules, null, null, null);
   }
 
   public static ResponseData ofEvents(List<ReportedEvent> events) {
@@ -72,7 +85,8 @@ public record ResponseData(
   }
 
   static ResponseData ofAutostarts(Autostarts autostarts) {
-    return new ResponseData(null, null, null, false, null, null, null, null, null, null, autostarts);
+    return new ResponseData(
+        null, null, null, false, null, null, null, null, null, null, autostarts);
   }
 
   /** Returns the data with a list of nodes. */

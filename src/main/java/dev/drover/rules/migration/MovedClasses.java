@@ -14,8 +14,7 @@ import java.util.stream.Collectors;
 /** Corrects the imports of classes that release 0.7.0 had in another package of the model. */
 final class MovedClasses {
   private static final String PACKAGE = "dev.drover.model.signer.";
-  private static final String FORMER_PACKAGE =
-      "dev\\.drover\\.model\\.(?:config|plan|status)\\.";
+  private static final String FORMER_PACKAGE = "dev\\.drover\\.model\\.(?:config|plan|status)\\.";
   private static final String NAMES =
       "\\b(HandoverWait|KeyEndpoint|KeyFormat|KeyMistake|OtherSignerCodes|SignerConfig|SignerRecord|ValidatorKey)\\b";
 

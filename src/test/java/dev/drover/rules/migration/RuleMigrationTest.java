@@ -116,9 +116,11 @@ class RuleMigrationTest {
     Files.writeString(policy.resolve("policy.yaml"), "");
     Files.createDirectory(policy.resolve("3-score"));
 
-    Files.writeString(policy.resolve(OWN), filesAfter(Map.of("policy.yaml", "", OWN, text)).get(OWN));
+    Files.writeString(
+        policy.resolve(OWN), filesAfter(Map.of("policy.yaml", "", OWN, text)).get(OWN));
 
-    assertThat(RuleEngine.load(policy).catalogue().rules()).anyMatch(rule -> rule.name().equals("Own"));
+    assertThat(RuleEngine.load(policy).catalogue().rules())
+        .anyMatch(rule -> rule.name().equals("Own"));
   }
 
   @Test

@@ -6,7 +6,6 @@ import dev.drover.analysis.observation.ClusterObservation.OtherNode;
 import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.analysis.observation.NodeHosts;
 import dev.drover.analysis.observation.ReplicationState;
-import dev.drover.analysis.signer.HandoverProblems;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.core.LostNodeMarker;
