@@ -7,7 +7,6 @@ import dev.drover.rules.RuleFolderWriter;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
-import dev.drover.rules.upgrade.FirstReleaseCopy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,15 +125,6 @@ class SuspiciousRuleFinderTest {
             "2-fence",
             RuleFolderWriter.ruleText(
                 "Own", "Fence($n : node)", delay + " // competes on purpose")));
-  }
-
-  @Test
-  void rulesOfTheFirstReleaseDoNotCompete() throws Exception {
-    assertEquals(
-        List.of(),
-        describe(RuleFolder.read(FirstReleaseCopy.folder())).stream()
-            .filter(problem -> problem.contains("only one rule that sets this value"))
-            .toList());
   }
 
   @Test

@@ -103,7 +103,6 @@ class RetiredRulesTest {
     return problems;
   }
 
-
   @Test
   void copyIsCompletedOnceWhateverItDeclares() {
     FirstReleaseCopy copy = new FirstReleaseCopy();

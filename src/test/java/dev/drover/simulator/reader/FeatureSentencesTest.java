@@ -4,10 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.drover.format.InputException;
-import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
-import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.simulator.reader.FeatureSentences.Sentence;
 import dev.drover.simulator.reader.FeatureSentences.SentenceKind;
 import java.io.IOException;
@@ -22,11 +19,6 @@ import org.junit.jupiter.api.Test;
 
 class FeatureSentencesTest {
   private static final FeatureSentences SENTENCES = FeatureSentences.shipped();
-
-  private static boolean isKnown(String text, YamlNode attachedText) throws InputException {
-    ProblemCollector problems = new ProblemCollector("test");
-    return SENTENCES.translate(text, TextPosition.START, attachedText, problems).isPresent();
-  }
 
   /** Users' feature files contain these steps. */
   @Test

@@ -1,6 +1,5 @@
 package dev.drover.daemon.simulation.cases;
 
-import dev.drover.rules.source.StoredRules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.ClusterMember;
@@ -23,6 +22,7 @@ import dev.drover.protocol.SwitchoverProgress;
 import dev.drover.protocol.SwitchoverProgress.Phase;
 import dev.drover.protocol.SwitchoverProgress.Stage;
 import dev.drover.protocol.SwitchoverReport;
+import dev.drover.rules.source.StoredRules;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.LogEntry;
 import java.nio.file.Files;
@@ -529,7 +529,9 @@ class SwitchoverWatchTest {
           insertLogical(SwitchoverVerdict.refusal("returns are turned off"));
         end
         """;
-    cluster.succeed("policy-apply", StoredRules.ofFiles(Map.of("policy.yaml", "", "9-diagnose/own.drl", refusal)).entries());
+    cluster.succeed(
+        "policy-apply",
+        StoredRules.ofFiles(Map.of("policy.yaml", "", "9-diagnose/own.drl", refusal)).entries());
     arriveWithOutdatedScores();
     long before = countPromotionsElsewhere();
     crashOnTarget();
