@@ -63,7 +63,9 @@ final class ManifestEditor {
   }
 
   private static List<YamlNode> itemsOf(Mapping root, Change change) {
-    return YamlNodes.items(YamlNodes.get(root, change.key()));
+    return YamlNodes.items(YamlNodes.get(root, change.key())).stream()
+        .filter(item -> !(item instanceof YamlNode.Scalar empty && empty.isMissing()))
+        .toList();
   }
 
   private static List<YamlNode> listOf(Change change, Map<Change, List<YamlNode>> lists) {

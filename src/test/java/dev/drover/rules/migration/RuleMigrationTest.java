@@ -48,12 +48,13 @@ class RuleMigrationTest {
 
   @Test
   void replacementOfRetiredRuleRunsInsteadOfItsSuccessor() {
-    String manifest = "replace:\n  # since May\n  - rule: %s\n    reason: why not\n";
+    String manifest = "disable:\nreplace:\n  # since May\n  - rule: %s\n    reason: why not\n";
     Map<String, String> files =
         Map.of("policy.yaml", manifest.formatted(RETIRED), OWN, rule(RETIRED));
 
     assertThat(ruleNames(files)).contains(RETIRED).doesNotContain(SUCCESSOR);
-    assertThat(filesAfter(files).get("policy.yaml")).contains("# since May", "reason: why not");
+    assertThat(filesAfter(files).get("policy.yaml"))
+        .contains("disable:\n  - rule: " + SUCCESSOR, "# since May", "reason: why not");
   }
 
   @Test
