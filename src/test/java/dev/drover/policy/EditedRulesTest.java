@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -64,10 +63,18 @@ class EditedRulesTest {
     other.edit("1-assess/groups.drl", "($g, Score.INFINITY)", "($g, Score.ZERO)");
     other.edit("3-score/colocation.drl", "Pull($c.score())", "Pull(dev.drover.model.Score.ZERO)");
     other.edit("3-score/colocation.drl", "Needed($c.score().isInfinity())", "Needed(false)");
-    Files.copy(
-        Path.of("src/test/resources/formats/strategy-1.drl"),
+    Files.writeString(
         other.folder().resolve("4-place/strategy.drl"),
-        StandardCopyOption.REPLACE_EXISTING);
+        """
+        import dev.drover.model.fact.*;
+
+        rule "By default, the node with fewer resources comes first"
+        when
+          ClusterOption(name == "placement-strategy", value == "default")
+        then
+          insertLogical(new PlacementStrategy(false, false, true));
+        end
+        """);
     String recipe = "4-place/small-nodes.drl";
     Files.writeString(other.folder().resolve(recipe), Recipes.files().get(recipe));
     otherRules = other.load();
@@ -147,7 +154,7 @@ class EditedRulesTest {
   }
 
   @Test
-  void strategyOfTheFirstReleaseKeepsRunningServicesWhereRulesLimitCapacity() {
+  void strategyWithTheUsualCriteriaKeepsRunningServicesWhereRulesLimitCapacity() {
     assertTrue(holds(simulate(Path.of("docs/recipes/small-nodes.yaml"), otherRules)));
   }
 

@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
+import dev.drover.model.task.TaskRange;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,7 +16,7 @@ import java.util.regex.Pattern;
  * @param count the number of failures
  */
 @InternalFact(from = Stage.SCORE)
-public record RoleFailCount(String resource, String node, String operation, long count) {
+public record RoleFailCount(String resource, String node, @NamesTask(TaskRange.ROLE_CHANGE) String operation, long count) {
   private static final Pattern ATTRIBUTE = Pattern.compile("fail-count-(.*)#((?:pro|de)mote)_0");
 
   /** Whether a node attribute of this name has such a count. */
