@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
  * @param count the number of failures
  */
 @InternalFact(from = Stage.SCORE)
-public record RoleFailCount(String resource, String node, @NamesTask(TaskRange.ROLE_CHANGE) String operation, long count) {
+public record RoleFailCount(
+    String resource, String node, @NamesTask(TaskRange.ROLE_CHANGE) String operation, long count) {
   private static final Pattern ATTRIBUTE = Pattern.compile("fail-count-(.*)#((?:pro|de)mote)_0");
 
   /** Whether a node attribute of this name has such a count. */
