@@ -56,7 +56,8 @@ public final class EventFormatter {
   }
 
   private static String format(ReportedEvent event, ShowEvents request) {
-    String mark = request.isMarked() ? (event.isProblem() ? "!" : "-") + event.author() + " " : "";
+    String sign = event.isProblem() ? "!" : "-";
+    String mark = request.isMarked() ? sign + event.author() + " " : "";
     return event.index() + " " + Instant.ofEpochMilli(event.time()) + " " + mark + event.text();
   }
 }
