@@ -87,7 +87,7 @@ final class WaitFacts {
     }
     GuardedResources guarded = memory.guarded();
     if (guarded != null) {
-      new PolicyGuard(session, guarded).banFromOtherNodes();
+      new PolicyGuard(session, guarded).keepPlaces();
     }
   }
 

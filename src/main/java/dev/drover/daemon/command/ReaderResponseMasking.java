@@ -45,12 +45,10 @@ public final class ReaderResponseMasking {
     }
     return switch (command) {
       case ShowAttributes.VERB ->
-          CommandResponse.of(
-              response.exitCode(), maskAttributes(secrets(state).maskText(response.text())));
+          response.withText(maskAttributes(secrets(state).maskText(response.text())));
       case ShowEvents.VERB -> maskEvents(response, secrets(state));
       case ShowStatus.VERB, ShowReadiness.VERB, ExplainSubject.VERB ->
-          CommandResponse.of(
-              response.exitCode(), JsonMasking.mask(response.text(), secrets(state)));
+          response.withText(JsonMasking.mask(response.text(), secrets(state)));
       default -> response; // the leader masks the configuration
     };
   }
@@ -61,7 +59,7 @@ public final class ReaderResponseMasking {
 
   private static CommandResponse maskEvents(CommandResponse response, Secrets secrets) {
     CommandResponse masked =
-        CommandResponse.of(response.exitCode(), secrets.maskText(response.text()));
+        response.withText(secrets.maskText(response.text()));
     List<ReportedEvent> events = response.result().events();
     if (events == null) {
       return masked;

@@ -263,12 +263,13 @@ public final class ClusterRules {
    */
   private void preparationFailed(String node, Map<String, String> files, Throwable error) {
     boolean isKnown = describeLoadFailure() != null;
-    loadFailure = LoadFailure.of(files, error);
+    LoadFailure failure = LoadFailure.of(files, error);
+    loadFailure = failure;
     String description = describeLoadFailure();
     if (description != null && !isKnown) {
       logger.warn(LoadFailure.toProblem(node, description).sentence());
     }
-    if (RulesWithFallback.hasCause(error, IOException.class)) {
+    if (!failure.isLasting()) {
       // The next call of `prepare` tries again.
       preparedFiles = Map.of();
     }
@@ -287,10 +288,25 @@ public final class ClusterRules {
     forgetLoadFailure(files);
   }
 
+  /**
+   * Keeps the compiled rules of a backup, unless they would displace those that a takeover needs.
+   * The backup may only be checked.
+   */
+  public void keepRestorable(Map<String, String> files, TransitionPlanner planner) {
+    if (compiledFiles.isEmpty() || !areCurrent(compiledFiles) || rules.uses(compiledFiles)) {
+      keepCompiled(files, planner);
+    }
+  }
+
   private TransitionPlanner loadOnce(Map<String, String> files) {
     TransitionPlanner compiled = compiledPlanner;
     if (compiled != null && files.equals(compiledFiles)) {
       return compiled;
+    }
+    LoadFailure known = loadFailure;
+    if (known != null && known.isLasting() && known.files().equals(files)) {
+      // Fencing would wait for another compilation.
+      throw new IllegalArgumentException(known.reason());
     }
     try {
       TransitionPlanner loaded = plannerLoader.loadAccepted(files);

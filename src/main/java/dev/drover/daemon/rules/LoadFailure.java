@@ -4,6 +4,7 @@ import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.rules.source.StoredRules;
+import java.io.IOException;
 import java.util.Map;
 
 /**
@@ -11,11 +12,13 @@ import java.util.Map;
  *
  * @param files text by path
  * @param reason the error on one line
+ * @param isLasting whether another attempt would fail too, because no disk is the cause
  */
-public record LoadFailure(Map<String, String> files, String reason) {
+public record LoadFailure(Map<String, String> files, String reason, boolean isLasting) {
   static LoadFailure of(Map<String, String> files, Throwable error) {
     return new LoadFailure(
-        files, RulesWithFallback.describe(error).strip().replaceAll("\\s*\n\\s*", "; "));
+        files, RulesWithFallback.describe(error).strip().replaceAll("\\s*\n\\s*", "; "),
+        !RulesWithFallback.hasCause(error, IOException.class));
   }
 
   /** Returns the consequence and the reason, for people. */

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -217,6 +218,7 @@ public final class RulesUpdateHandler {
           }
           return plannerLoader.loadNew(files);
         },
+        rules::keepCompiled,
         onFinished);
   }
 
@@ -231,12 +233,14 @@ public final class RulesUpdateHandler {
               RulesTrial.withRules(view.snapshot(), files), view.state(), rehearsal(), now);
           return plannerLoader.loadAccepted(files);
         },
+        rules::keepRestorable,
         onFinished);
   }
 
   private void loadAndKeep(
       Map<String, String> files,
       Supplier<TransitionPlanner> load,
+      BiConsumer<Map<String, String>, TransitionPlanner> keep,
       Consumer<@Nullable String> onFinished) {
     Instant now = context.clock().instant();
     ReplicatedState.View view = replicatedState.current();
@@ -247,7 +251,7 @@ public final class RulesUpdateHandler {
             throw new IllegalArgumentException(MigrationHandler.DISREGARDED);
           }
           return () -> {
-            rules.keepCompiled(files, planner);
+            keep.accept(files, planner);
             onFinished.accept(null);
           };
         },

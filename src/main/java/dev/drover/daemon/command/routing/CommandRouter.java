@@ -106,7 +106,7 @@ public final class CommandRouter {
                   command.requestId(),
                   visible.exitCode(),
                   visible.text(),
-                  dataFor(from, response)));
+                  dataFor(from, visible)));
         };
     boolean isOriginalSender = from.role().isOperator() || from.role() == PeerRole.WORKER;
     String requestedBy = isOriginalSender ? from.name() : command.requester();

@@ -92,7 +92,8 @@ public final class ClusterObserver {
             context,
             dependencies.localNode().condition(),
             messaging.pendingRequests(),
-            () -> dependencies.leadershipManager().activeLeader() != null);
+            () -> dependencies.leadershipManager().activeLeader() != null,
+            () -> replicatedState.current().snapshot().rulesIndex());
     this.autostartCollector =
         new AutostartCollector(context, replicatedState, new NodeSurvey(dependencies));
     this.diagnosis = new DiagnosisWithFallback(dependencies.rules().builtInPlanner());

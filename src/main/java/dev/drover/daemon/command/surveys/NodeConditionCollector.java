@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,13 +30,17 @@ final class NodeConditionCollector {
   /** The maximum number of nodes that are asked at a time. */
   private static final int MAX_REQUESTS = 20;
 
+  /** What a member has reported while the rules of a log entry were in force. */
+  private record UnloadableRules(long rulesIndex, String description) {}
+
   private final NodeContext context;
   private final Supplier<NodeCondition> ownCondition;
   private final PendingRequests pendingRequests;
   private final BooleanSupplier isLeader;
   private final Map<String, NodeCondition> conditions = new HashMap<>();
   private final Map<String, String> releases = new HashMap<>();
-  private final Map<String, String> unloadableRules = new TreeMap<>();
+  private final LongSupplier rulesIndex;
+  private final Map<String, UnloadableRules> unloadableRules = new TreeMap<>();
 
   /** The number of the last request to each node. */
   private final Map<String, Long> lastRequests = new HashMap<>();
@@ -46,11 +51,13 @@ final class NodeConditionCollector {
       NodeContext context,
       Supplier<NodeCondition> ownCondition,
       PendingRequests pendingRequests,
-      BooleanSupplier isLeader) {
+      BooleanSupplier isLeader,
+      LongSupplier rulesIndex) {
     this.context = context;
     this.ownCondition = ownCondition;
     this.pendingRequests = pendingRequests;
     this.isLeader = isLeader;
+    this.rulesIndex = rulesIndex;
   }
 
   /** Asks regularly from now on. */
@@ -88,7 +95,12 @@ final class NodeConditionCollector {
       NodeCondition.parse(response.text(), response.result().disabledUnit())
           .ifPresent(found -> conditions.put(node, found));
       releases.compute(node, (name, former) -> response.result().release());
-      unloadableRules.compute(node, (name, former) -> response.result().unloadableRules());
+      String failure = response.result().unloadableRules();
+      if (failure == null) {
+        unloadableRules.remove(node);
+      } else {
+        unloadableRules.put(node, new UnloadableRules(rulesIndex.getAsLong(), failure));
+      }
     }
   }
 
@@ -105,7 +117,8 @@ final class NodeConditionCollector {
   /** Returns a problem for each other member that cannot load the cluster's rules. */
   List<ClusterProblem> findUnloadableRules() {
     return unloadableRules.entrySet().stream()
-        .map(entry -> LoadFailure.toProblem(entry.getKey(), entry.getValue()))
+        .filter(entry -> entry.getValue().rulesIndex() == rulesIndex.getAsLong())
+        .map(entry -> LoadFailure.toProblem(entry.getKey(), entry.getValue().description()))
         .toList();
   }
 
