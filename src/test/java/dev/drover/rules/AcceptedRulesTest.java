@@ -26,7 +26,7 @@ class AcceptedRulesTest {
       rules.append(
           RuleFolderWriter.ruleText(
               name,
-              "  Option(name == \"fencing-enabled\", value == " + value + ")",
+              "  ClusterOption(name == \"fencing-enabled\", value == " + value + ")",
               "  insertLogical(new Online(\"" + name + "\"));"));
     }
     Path folder = RuleFolderWriter.writeFolder(temp, "1-a/a.drl", rules.toString());
