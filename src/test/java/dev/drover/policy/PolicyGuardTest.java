@@ -1,5 +1,20 @@
 package dev.drover.policy;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.format.InputException;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.GuardedResources;
+import dev.drover.scheduler.Scheduler;
+import dev.drover.simulator.ScenarioSimulator;
+import dev.drover.simulator.StepReport;
+import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.ConfigurationOverride.Overrides;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
 /**
  * The built-in rules leave healthy services alone while a policy fails closed. It fails once the
  * node {@code a} reports the attribute {@code failed}, and until then lets {@code web} run there.

@@ -22,7 +22,6 @@ class MigrationBoundaryTest {
   private static final List<String> READERS_OF_STORED_RULES =
       List.of(
           "BuiltInChecks",
-          "ClusterBackup",
           "ExploredCluster",
           "PlannerLoader",
           "PolicyCommand",

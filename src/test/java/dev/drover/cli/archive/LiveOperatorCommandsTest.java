@@ -136,6 +136,8 @@ class LiveOperatorCommandsTest {
   @Test
   @Order(1)
   void readerSeesEverythingButPasswords() throws Exception {
+    // The first event has the word in clear, because it is no password yet.
+    assertRun(0, "", "ann", "attribute set --transient a note secret-word");
     assertRun(0, "", "ann", "attribute set a db_password secret-word");
     for (String command : List.of("status --full", "events", "attribute show a")) {
       String shown = assertRun(0, "db_password", "rita", command);

@@ -9,6 +9,7 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.format.JsonValues;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest.CheckStoredRules;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
@@ -38,6 +39,7 @@ class UnloadableRulesTest {
   private static final Duration REPORT_TIME = Duration.ofSeconds(8);
 
   private @Nullable RuntimeException loadError;
+  private int loads;
 
   /** Null stands for a whole copy, which has no manifest. */
   @ParameterizedTest
@@ -131,6 +133,54 @@ class UnloadableRulesTest {
     }
   }
 
+  @Test
+  void takeoverWaitsForNoCompilationThatHasFailedBefore() {
+    try (ScriptedCluster cluster = start("")) {
+      loadError = new IllegalArgumentException(ERROR);
+      String leader = cluster.awaitLeader();
+      for (String member : MEMBERS) {
+        if (!member.equals(leader)) {
+          cluster.restart(member);
+          cluster.runFor(REPORT_TIME);
+          cluster.awaitAllOnline();
+        }
+      }
+
+      assertThat(countLoadsInTakeover(cluster)).isZero();
+    }
+  }
+
+  @Test
+  void checkOfABackupLeavesTheRulesOfFollowersPrepared() {
+    try (ScriptedCluster cluster = start("")) {
+      Map<String, String> other = Map.of(FILE, "// other", "policy.yaml", "");
+      cluster.succeed(CheckStoredRules.VERB, StoredRules.ofFiles(other).entries());
+
+      assertThat(countLoadsInTakeover(cluster)).isZero();
+    }
+  }
+
+  private int countLoadsInTakeover(ScriptedCluster cluster) {
+    String leader = cluster.awaitLeader();
+    int before = loads;
+    cluster.cutPower(leader);
+    cluster.runFor(Duration.ofSeconds(30));
+    cluster.assertFenced(leader);
+    return loads - before;
+  }
+
+  @Test
+  void errorOfAStoppedMemberEndsWithItsRules() {
+    try (ScriptedCluster cluster = start("")) {
+      cluster.shutDown(restartFollowerWith(new IllegalArgumentException(ERROR), cluster));
+      assertThat(status(cluster)).contains("cannot load the cluster's rules");
+
+      cluster.succeed("policy-apply", Map.of("skip-missing", "yes"));
+
+      assertThat(status(cluster)).doesNotContain("cannot load the cluster's rules");
+    }
+  }
+
   private ScriptedCluster start(@Nullable String manifest) {
     ScriptedCluster cluster = new ScriptedCluster(Setup.of(3, 0));
     RuleLoader builtIn = cluster.simulation.ruleLoader;
@@ -139,6 +189,7 @@ class UnloadableRulesTest {
           if (!Files.exists(folder.resolve(FILE))) {
             return builtIn.load(folder);
           }
+          loads++;
           if (loadError != null) {
             throw loadError;
           }
