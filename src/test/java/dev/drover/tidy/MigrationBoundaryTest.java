@@ -30,7 +30,7 @@ class MigrationBoundaryTest {
           "StoredRulesProblems");
 
   private static final List<String> READERS_OF_DIRECTORIES =
-      List.of("LikelyMistakes", "PolicyUpgradeCommand", "RuleDirectory");
+      List.of("LikelyMistakes", "PolicyUpgradeCommand", "RuleDirectory", "RuleReview");
 
   @Test
   void onlyReadersOfRulesUseTheMigration() throws IOException {

@@ -5,6 +5,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.rules.RuleCoverage;
 import dev.drover.rules.RuleDirectory;
 import dev.drover.rules.RuleEngine;
+import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.Policy;
@@ -71,7 +72,10 @@ public final class RuleReview {
 
   private Recording startRecording(Function<List<RuleDescription>, RuleCoverage> coverage) {
     RuleFolder rules = RuleDirectory.read(folder);
-    List<RuleDescription> own = RuleCatalogue.of(rules).rulesNotIn(BuiltInRules.read());
+    List<RuleDescription> own =
+        RuleCatalogue.of(rules).rulesNotIn(BuiltInRules.read()).stream()
+            .filter(rule -> !RuleMigration.hasAdded(rule))
+            .toList();
     Recording started = new Recording(rules, own, coverage.apply(own));
     recording = started;
     return started;

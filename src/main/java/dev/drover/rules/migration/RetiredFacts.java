@@ -79,6 +79,17 @@ final class RetiredFacts {
     return types;
   }
 
+  /** Returns whether a bridge has a rule of this name. */
+  static boolean isBridgeRule(String name) {
+    return BRIDGES.stream()
+        .flatMap(bridge -> bridge.files().stream())
+        .anyMatch(path -> readBridge(path).contains("rule \"" + name + "\""));
+  }
+
+  private static String readBridge(String path) {
+    return RuleResources.read("migration/bridges/" + path);
+  }
+
   /** Adds the bridges that some files need and lack. The facts must have their last names. */
   static void bridge(UserFiles files, List<RuleEdit> edits) {
     for (Bridge bridge : BRIDGES) {
@@ -124,7 +135,7 @@ final class RetiredFacts {
   private static RuleEdit addFiles(Bridge bridge, Use use, UserFiles files) {
     List<String> added = new ArrayList<>();
     for (String path : bridge.files()) {
-      added.add(files.add(path, RuleResources.read("migration/bridges/" + path)));
+      added.add(files.add(path, readBridge(path)));
     }
     String change =
         "added `%s` for the retired fact `%s`".formatted(String.join("` and `", added), use.fact());

@@ -82,6 +82,11 @@ public final class RuleMigration {
         edits.isEmpty() ? stored : files.toStoredRules(), List.copyOf(edits), null);
   }
 
+  /** Returns whether the migration has added a rule, so that its user need not test it. */
+  public static boolean hasAdded(RuleDescription rule) {
+    return RetiredFacts.isBridgeRule(rule.name());
+  }
+
   /** Marks a new policy as being in the names of this release. Its fingerprints identify a copy. */
   public static StoredRules stamp(StoredRules accepted) {
     String version = RuleMigration.class.getPackage().getImplementationVersion();

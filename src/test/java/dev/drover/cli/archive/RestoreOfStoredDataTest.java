@@ -98,6 +98,23 @@ class RestoreOfStoredDataTest {
     assertThat(run("cluster restore " + backup)).contains("already matches the backup");
   }
 
+  @Test
+  void formerNamesStayStoredUntilThePolicyIsUpgraded() throws Exception {
+    String former = BAN.replace("when\n", "when\n  Option(name == \"fencing-enabled\")\n");
+    assertThat(run("cluster restore " + writePolicy(former))).startsWith("0\n");
+    awaitWebOn("b");
+
+    assertThat(run("policy export " + folder.resolve("before"))).contains("drover policy upgrade");
+    assertThat(folder.resolve("before").resolve(FILE)).hasContent(former);
+
+    assertThat(run("policy upgrade --output-dir " + folder.resolve("saved"))).startsWith("0\n");
+
+    assertThat(run("policy export " + folder.resolve("after"))).doesNotContain("upgrade");
+    assertThat(folder.resolve("after").resolve(FILE))
+        .hasContent(former.replace("Option(", "ClusterOption("));
+    awaitWebOn("b");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "--dry-run "})
   void unusableRulesAreRejectedBeforeAnyChange(String option) throws Exception {

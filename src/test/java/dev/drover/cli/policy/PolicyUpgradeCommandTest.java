@@ -119,6 +119,20 @@ class PolicyUpgradeCommandTest {
     assertThat(run(0, "policy", "upgrade", policy)).contains("added `6-order/retired-orders.drl`");
 
     run(0, "rules", "check", "--strict", policy);
+    Files.writeString(
+        policy.resolve("order.yaml"),
+        """
+        scenario: order
+        about: The policy orders two services.
+        cluster:
+          options: {fencing-enabled: false}
+          nodes: [a]
+          resources:
+            - {primitive: web, agent: "ocf:pacemaker:Dummy"}
+            - {primitive: db, agent: "ocf:pacemaker:Dummy"}
+        steps: [{then: [{in-order: [start db on a, start web on a]}]}]
+        """);
+    run(0, "test", "--strict", policy);
   }
 
   @Test
