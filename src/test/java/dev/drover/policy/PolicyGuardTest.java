@@ -72,14 +72,16 @@ class PolicyGuardTest {
             (state, now) -> SCHEDULER.decideWithAgentCalls(underPolicy(state), now),
             ScenarioReader.read(scenario, "guard.yaml", Path.of("")));
 
-    assertThat(steps).allSatisfy(step -> assertThat(step.holds()).as("%s", step.expectationResults()).isTrue());
+    assertThat(steps)
+        .allSatisfy(step -> assertThat(step.holds()).as("%s", step.expectationResults()).isTrue());
   }
 
   private static ClusterState underPolicy(ClusterState state) {
     if (state.status().nodes().stream().anyMatch(node -> node.attributes().containsKey("failed"))) {
       return state.withMemory(state.status().memory().withGuarded(GuardedResources.ALL));
     }
-    var permission = new ConfigurationOverride(ConfigurationOverride.Kind.LOCATION, "web", "a", "10");
+    var permission =
+        new ConfigurationOverride(ConfigurationOverride.Kind.LOCATION, "web", "a", "10");
     return new ClusterState(
         new Overrides(List.of(permission)).apply(state.configuration()), state.status());
   }

@@ -58,8 +58,7 @@ public final class ReaderResponseMasking {
   }
 
   private static CommandResponse maskEvents(CommandResponse response, Secrets secrets) {
-    CommandResponse masked =
-        response.withText(secrets.maskText(response.text()));
+    CommandResponse masked = response.withText(secrets.maskText(response.text()));
     List<ReportedEvent> events = response.result().events();
     if (events == null) {
       return masked;

@@ -17,7 +17,8 @@ import java.util.Map;
 public record LoadFailure(Map<String, String> files, String reason, boolean isLasting) {
   static LoadFailure of(Map<String, String> files, Throwable error) {
     return new LoadFailure(
-        files, RulesWithFallback.describe(error).strip().replaceAll("\\s*\n\\s*", "; "),
+        files,
+        RulesWithFallback.describe(error).strip().replaceAll("\\s*\n\\s*", "; "),
         !RulesWithFallback.hasCause(error, IOException.class));
   }
 

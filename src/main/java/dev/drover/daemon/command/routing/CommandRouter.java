@@ -103,10 +103,7 @@ public final class CommandRouter {
                   from, command.command(), response, replicatedState.current().state());
           reply.accept(
               new CommandResponse(
-                  command.requestId(),
-                  visible.exitCode(),
-                  visible.text(),
-                  dataFor(from, visible)));
+                  command.requestId(), visible.exitCode(), visible.text(), dataFor(from, visible)));
         };
     boolean isOriginalSender = from.role().isOperator() || from.role() == PeerRole.WORKER;
     String requestedBy = isOriginalSender ? from.name() : command.requester();
