@@ -12,16 +12,23 @@ import dev.drover.format.yaml.ClusterFileWriter;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.Secrets;
+import dev.drover.model.status.NodeState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
+import dev.drover.protocol.OperatorRequest.ShowState;
 import dev.drover.protocol.OperatorRequest.ShowStatus;
 import dev.drover.protocol.TypedResults;
+import dev.drover.recording.RecordingFormat;
+import dev.drover.state.ClusterStateSnapshot;
+import dev.drover.state.ConfigurationOverride;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteFileReader;
 import dev.drover.transport.peer.SiteFileWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -136,13 +143,38 @@ final class ReportContent {
     Configuration configuration = ShownConfiguration.read(session).configuration();
     PrivateParameters isPrivate =
         ShownConfiguration.findPrivateParameters(session::send, configuration);
-    secrets = Secrets.of(configuration, List.of(), isPrivate);
+    secrets = Secrets.of(configuration, readAttributes(session), isPrivate);
     // The role `read` receives a configuration that is masked already.
     knowsSecrets =
         ConfigurationSettings.list(configuration).stream()
             .noneMatch(setting -> Secrets.isMasked(setting.name(), setting.value()));
     return ClusterFileWriter.write(
         Secrets.replace(configuration, isPrivate, secret -> Secrets.MASK));
+  }
+
+  /**
+   * Returns the attributes and options that commands and agents have set, which the file lacks. The
+   * role {@code read} gets none, and the cluster masks its responses instead.
+   */
+  private static List<Map<String, String>> readAttributes(CommandSession session)
+      throws IOException, InputException {
+    CommandResponse response = session.send(new ShowState());
+    if (!response.succeeded()) {
+      return List.of();
+    }
+    ClusterStateSnapshot snapshot =
+        RecordingFormat.decodeBase64(response.text(), "the state", ClusterStateSnapshot.class);
+    List<Map<String, String>> attributes = new ArrayList<>();
+    for (ConfigurationOverride override : snapshot.overrides()) {
+      if (override.value() != null) {
+        attributes.add(Map.of(override.name(), override.value()));
+      }
+    }
+    for (NodeState node : snapshot.status().nodes()) {
+      attributes.add(node.attributes());
+      attributes.add(node.privateAttributes());
+    }
+    return attributes;
   }
 
   private String events(CommandSession session) throws IOException {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads and rewrites the rule files and the manifest in a user's directory. */
 final class PolicyFiles {
@@ -41,14 +42,22 @@ final class PolicyFiles {
     changed.entrySet().removeAll(originals.entrySet());
     // No file changes before all originals are safe, and all added files exist.
     List<Path> copies = new ArrayList<>();
-    for (Map.Entry<String, String> text : changed.entrySet()) {
-      Path file = folder.resolve(text.getKey());
-      if (originals.containsKey(text.getKey())) {
-        copies.add(Files.copy(file, unusedName(file), StandardCopyOption.COPY_ATTRIBUTES));
-      } else {
-        Files.createDirectories(file.resolveSibling(""));
-        Files.writeString(file, text.getValue(), StandardOpenOption.CREATE_NEW);
+    List<Path> added = new ArrayList<>();
+    try {
+      for (Map.Entry<String, String> text : changed.entrySet()) {
+        Path file = folder.resolve(text.getKey());
+        if (originals.containsKey(text.getKey())) {
+          copies.add(Files.copy(file, unusedName(file), StandardCopyOption.COPY_ATTRIBUTES));
+        } else {
+          Files.createDirectories(file.resolveSibling(""));
+          added.add(Files.writeString(file, text.getValue(), StandardOpenOption.CREATE_NEW));
+        }
       }
+    } catch (IOException failure) {
+      for (Path created : Stream.concat(copies.stream(), added.stream()).toList()) {
+        Files.delete(created);
+      }
+      throw failure;
     }
     changed.keySet().retainAll(originals.keySet());
     for (Map.Entry<String, String> text : changed.entrySet()) {

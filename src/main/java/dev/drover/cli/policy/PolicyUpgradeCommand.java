@@ -24,6 +24,7 @@ import dev.drover.state.ClusterStateSnapshot;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -101,13 +102,20 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
 
   private int upgradeDirectory(Path original) throws IOException, InputException {
     PrintWriter out = spec.commandLine().getOut();
+    if (Files.notExists(original)) {
+      throw new NoSuchFileException(original.toString());
+    }
     SkippedRuleFiles.reject(original);
     StoredRules written = PolicyFiles.read(original);
     // Edits of the built-in rules themselves cannot be told from these.
     boolean isBuiltIn = !written.isPolicy() && Files.isSameFile(original, BuiltInRules.path());
     MigratedRules migrated =
         isBuiltIn ? RuleMigration.replaceFormerNames(written) : RuleMigration.migrate(written);
-    if (isBuiltIn ? migrated.edits().isEmpty() : isUnchanged(migrated, original.toString())) {
+    boolean hasNoResult =
+        isBuiltIn
+            ? migrated.edits().isEmpty()
+            : isUnchanged(migrated, original.toString()) && target == null;
+    if (hasNoResult) {
       String kind = isBuiltIn ? "has the built-in rules" : "is a policy";
       out.printf("Nothing to convert: %s %s with current names%n", original, kind);
       return ExitCode.OK.number();
@@ -124,7 +132,9 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
       }
       save(migrated, folder, findOtherFiles(original, written.isPolicy()));
     }
-    if (!deployment.isDryRun()) {
+    if (deployment.isDryRun()) {
+      out.println("Nothing was changed, because this is a dry run");
+    } else {
       String quoted = ShellCommand.quote(folder.toString());
       out.println("Check it: drover rules check " + quoted);
       out.println("Deploy it: drover policy apply " + quoted);
@@ -164,11 +174,11 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
 
   private void rewrite(Path folder, StoredRules written, MigratedRules migrated)
       throws IOException {
+    List<Path> originals =
+        deployment.isDryRun() ? List.of() : PolicyFiles.rewrite(folder, written, migrated.rules());
     report(migrated, folder);
-    if (!deployment.isDryRun()) {
-      for (Path original : PolicyFiles.rewrite(folder, written, migrated.rules())) {
-        spec.commandLine().getOut().println("Kept the original in " + original);
-      }
+    for (Path original : originals) {
+      spec.commandLine().getOut().println("Kept the original in " + original);
     }
   }
 
@@ -192,10 +202,10 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
       throw new UsageException(
           "`%s` already exists%nhint: name a new directory with `--output-dir`".formatted(folder));
     }
-    report(migrated, folder);
     if (isToBeSaved) {
       NewDirectory.create(folder, files, otherFiles);
     }
+    report(migrated, folder);
     if (!deployment.isDryRun()) {
       spec.commandLine().getOut().println("Saved the policy in " + folder);
     }
@@ -233,6 +243,12 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
             "the built-in rule `%s` has changed since %s, and your version lacks that change%nhint: compare your version with what `drover rules show` prints for that rule or its successors"
                 .formatted(name, copy.origin()));
       }
+    }
+    if (RuleCatalogue.of(migrated.rules().ruleFiles()).rules().stream()
+        .anyMatch(RuleMigration::hasAdded)) {
+      Diagnostics.warning(
+          err,
+          "release 0.7.0 cannot load the files for retired facts\nhint: apply this policy only when all members are upgraded; the cluster's stored rules work until then");
     }
     PolicyManifest manifest =
         PolicyManifest.parse(

@@ -68,7 +68,7 @@ class PolicyUpgradeCommandTest {
         .contains(rejection);
 
     assertThat(run(0, "policy", "upgrade", "--dry-run", policy))
-        .contains(file + ":10: replaced `Weight` by `ScoreOnNode`");
+        .contains(file + ":10: replaced `Weight` by `ScoreOnNode`", "Nothing was changed");
     assertThat(file).hasContent(RULES);
 
     run(0, "policy", "upgrade", policy);
@@ -116,7 +116,7 @@ class PolicyUpgradeCommandTest {
     assertThat(run(65, "rules", "check", policy))
         .contains("found `RemoteConnectionState`, expected its successors `CutOff`");
 
-    assertThat(run(0, "policy", "upgrade", policy)).contains("added `6-order/retired-orders.drl`");
+    assertThat(run(0, "policy", "upgrade", policy)).contains("added `6-order/retired-orders.drl`", "0.7.0 cannot load");
 
     run(0, "rules", "check", "--strict", policy);
     Files.writeString(
@@ -133,6 +133,29 @@ class PolicyUpgradeCommandTest {
         steps: [{then: [{in-order: [start db on a, start web on a]}]}]
         """);
     run(0, "test", "--strict", policy);
+  }
+
+  @Test
+  void failedRewriteReportsNoEditAndLeavesNoFile() throws Exception {
+    String rules = RULES.replace("  Node($n", "  not TaskOrder()\n  Node($n");
+    Path policy = create(Map.of("policy.yaml", "", OWN, rules));
+    // The bridge cannot be written into this directory, even by root.
+    Files.createSymbolicLink(policy.resolve("6-order"), temp.resolve("missing"));
+
+    assertThat(run(73, "policy", "upgrade", policy)).doesNotContain("replaced");
+
+    assertThat(policy.resolve(OWN)).hasContent(rules);
+    assertThat(policy.resolve(OWN + ".orig")).doesNotExist();
+  }
+
+  @Test
+  void outputDirectoryGetsAPolicyThatNeedsNoEdit() throws Exception {
+    Path upgraded = temp.resolve("upgraded");
+    assertThat(run(66, "policy", "upgrade", upgraded)).contains("file not found");
+
+    run(0, "policy", "upgrade", create(Map.of("policy.yaml", "# ours\n")), "--output-dir", upgraded);
+
+    assertThat(upgraded.resolve("policy.yaml")).hasContent("# ours");
   }
 
   @Test

@@ -172,7 +172,10 @@ class UnloadableRulesTest {
   @Test
   void errorOfAStoppedMemberEndsWithItsRules() {
     try (ScriptedCluster cluster = start("")) {
-      cluster.shutDown(restartFollowerWith(new IllegalArgumentException(ERROR), cluster));
+      String follower = restartFollowerWith(new IllegalArgumentException(ERROR), cluster);
+      cluster.shutDown(follower);
+      cluster.await("the daemon exits", () -> !cluster.machine(follower).isRunning());
+      cluster.runFor(REPORT_TIME);
       assertThat(status(cluster)).contains("cannot load the cluster's rules");
 
       cluster.succeed("policy-apply", Map.of("skip-missing", "yes"));
