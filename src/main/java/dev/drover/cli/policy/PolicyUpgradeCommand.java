@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
     },
     footer = {
       "  drover policy upgrade",
-      "  drover policy upgrade my-policy",
+      "  drover policy upgrade my-rules",
       "  drover policy upgrade my-rules --output-dir converted"
     })
 final class PolicyUpgradeCommand implements Callable<Integer> {

@@ -136,8 +136,6 @@ class LiveOperatorCommandsTest {
   @Test
   @Order(1)
   void readerSeesEverythingButPasswords() throws Exception {
-    // The first event has the word in clear, because it is no password yet.
-    assertRun(0, "", "ann", "attribute set --transient a note secret-word");
     assertRun(0, "", "ann", "attribute set a db_password secret-word");
     for (String command : List.of("status --full", "events", "attribute show a")) {
       String shown = assertRun(0, "db_password", "rita", command);
@@ -280,6 +278,20 @@ class LiveOperatorCommandsTest {
     assertRun(0, "Cluster Summary", "rita", "cluster status");
     assertRun(0, "The configuration is valid", "ann", "cluster verify");
     assertRun(0, "", "ann", "cluster wait 30s");
+  }
+
+  @Test
+  @Order(3)
+  void wordOfAnEarlierEventIsMaskedOnceItIsAPassword() throws Exception {
+    assertRun(0, "", "ann", "attribute set --transient a note hidden-later");
+    assertRun(0, "", "ann", "attribute set a api_password hidden-later");
+
+    String shown = assertRun(0, "`note` of a", "rita", "events");
+    assertFalse(shown.contains("hidden-later"), shown);
+    Path report = path("later.tar.gz");
+    assertRun(0, "", "ann", "cluster report " + report);
+    TextArchive.read(report)
+        .forEach((name, text) -> assertFalse(text.contains("hidden-later"), name));
   }
 
   @Test

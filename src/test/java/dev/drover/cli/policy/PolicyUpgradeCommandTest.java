@@ -116,7 +116,8 @@ class PolicyUpgradeCommandTest {
     assertThat(run(65, "rules", "check", policy))
         .contains("found `RemoteConnectionState`, expected its successors `CutOff`");
 
-    assertThat(run(0, "policy", "upgrade", policy)).contains("added `6-order/retired-orders.drl`", "0.7.0 cannot load");
+    assertThat(run(0, "policy", "upgrade", policy))
+        .contains("added `6-order/retired-orders.drl`", "0.7.0 cannot load");
 
     run(0, "rules", "check", "--strict", policy);
     Files.writeString(
@@ -153,7 +154,13 @@ class PolicyUpgradeCommandTest {
     Path upgraded = temp.resolve("upgraded");
     assertThat(run(66, "policy", "upgrade", upgraded)).contains("file not found");
 
-    run(0, "policy", "upgrade", create(Map.of("policy.yaml", "# ours\n")), "--output-dir", upgraded);
+    run(
+        0,
+        "policy",
+        "upgrade",
+        create(Map.of("policy.yaml", "# ours\n")),
+        "--output-dir",
+        upgraded);
 
     assertThat(upgraded.resolve("policy.yaml")).hasContent("# ours");
   }
