@@ -147,7 +147,11 @@ final class BlockedActionExplainer {
    * Returns what keeps a primitive from a role. A lasting obstacle matters more than a handover.
    */
   Optional<StopReason> findBlocker(ResourceAssessment primitive, Role role, Set<String> explained) {
-    Optional<StopReason> handover = context.handovers.findWait(primitive, role);
+    Optional<StopReason> handover =
+        context
+            .handovers
+            .findWait(primitive, role)
+            .map(wait -> new StopReason(wait.reason(), !wait.isOverdue(), false));
     if (handover.isEmpty()) {
       return findOtherBlocker(primitive, role, explained);
     }

@@ -2,6 +2,8 @@ package dev.drover.explanation;
 
 import dev.drover.explanation.reason.Reason;
 import dev.drover.explanation.reason.Style;
+import dev.drover.explanation.signer.ExplainedDecision;
+import dev.drover.explanation.signer.HandoverExplainer;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.config.ResourceConfig;
@@ -22,6 +24,7 @@ import dev.drover.model.plan.ResourceAssessment.BundleAssessment.Replica;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
+import dev.drover.model.signer.HandoverWait;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
@@ -33,6 +36,7 @@ import dev.drover.scheduler.DecisionTracer;
 import dev.drover.scheduler.DecisionTracer.DecisionTrace;
 import dev.drover.scheduler.facts.NodeTable.NodeEntry;
 import dev.drover.scheduler.placement.ScoreHistory;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,7 +55,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Provides what explanations of one decision look up again and again. */
-final class ExplanationContext {
+final class ExplanationContext implements ExplainedDecision {
   private static final int MIN_TRIALS = 2;
   private static final int MAX_TRIALS = 16;
   private static final int RESOURCES_IN_ALL_TRIALS = 20_000;
@@ -400,8 +404,8 @@ final class ExplanationContext {
     return ids;
   }
 
-  /** Returns the facts of a class about a resource or anything around it, from the inside out. */
-  <T> Stream<T> applyingTo(String resource, Class<T> type, Function<T, String> subjectOf) {
+  @Override
+  public <T> Stream<T> applyingTo(String resource, Class<T> type, Function<T, String> subjectOf) {
     return withAncestors(resource).stream().flatMap(id -> conclusions.about(id, type, subjectOf));
   }
 
@@ -505,13 +509,30 @@ final class ExplanationContext {
     return decision.assessment().findNode(name);
   }
 
-  boolean isPlacedOn(String primitive, String node) {
+  @Override
+  public boolean isPlacedOn(String primitive, String node) {
     return placedNode(primitive).filter(node::equals).isPresent();
   }
 
   /** See {@link ConclusionIndex#about}. */
-  <T> Stream<T> factsAbout(String subject, Class<T> type, Function<T, String> subjectOf) {
+  @Override
+  public <T> Stream<T> factsAbout(String subject, Class<T> type, Function<T, String> subjectOf) {
     return conclusions.about(subject, type, subjectOf);
+  }
+
+  @Override
+  public <T> Stream<T> sourcesOf(Object fact, Class<T> type) {
+    return conclusions.sources(fact, type);
+  }
+
+  @Override
+  public Instant now() {
+    return trace.now();
+  }
+
+  @Override
+  public List<HandoverWait> handoverWaits() {
+    return decision.executionPolicy().timedWaits().handovers();
   }
 
   boolean isFromPolicy(Conclusion conclusion) {

@@ -3,6 +3,7 @@ package dev.drover.cli.configuration;
 import dev.drover.cli.agents.ResourceAgentCommands;
 import dev.drover.cli.agents.ResourceDebugCommand;
 import dev.drover.cli.agents.ResourceUnguardCommand;
+import dev.drover.cli.signer.SkipWaitCommand;
 import picocli.CommandLine.Command;
 
 /** Implements {@code drover resource}, which changes, lists, moves and bans resources. */

@@ -42,7 +42,7 @@ public final class RequestAgent implements ResourceAgent {
   }
 
   /** Returns a call of this agent, with settings as in a check. */
-  static AgentCall call(
+  public static AgentCall call(
       String name, TaskName task, Duration timeout, Map<String, String> settings) {
     return new AgentCall(ID, name, task, Duration.ZERO, timeout, settings, Map.of());
   }
@@ -97,7 +97,7 @@ public final class RequestAgent implements ResourceAgent {
   }
 
   /** Returns why a call has failed; null if it has succeeded. */
-  static @Nullable String findProblem(AgentResult result) {
+  public static @Nullable String findProblem(AgentResult result) {
     OperationResult end = result.operationResult();
     if (end.status() != OperationResult.DONE) {
       return end.status() == OperationResult.TIMEOUT ? "timed out" : end.reason();

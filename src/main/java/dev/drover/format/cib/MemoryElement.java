@@ -1,6 +1,7 @@
 package dev.drover.format.cib;
 
 import dev.drover.format.InputException;
+import dev.drover.format.signer.SignerElement;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.model.Role;
 import dev.drover.model.fact.MoveCause;
@@ -197,7 +198,7 @@ final class MemoryElement {
         .withConditions(conditions)
         .withDestinations(destinations)
         .withStarts(lastStarts)
-        .withSigners(SignerElement.readAll(document, element));
+        .withSigners(SignerElement.readAll(document::number, element));
   }
 
   private static List<Move> moves(CibDocument document, XmlElement location, String name)

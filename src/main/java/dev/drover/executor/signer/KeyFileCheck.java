@@ -1,7 +1,8 @@
-package dev.drover.executor.check;
+package dev.drover.executor.signer;
 
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
+import dev.drover.executor.check.RequestAgent;
 import dev.drover.model.signer.ValidatorKey;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;

@@ -1,6 +1,5 @@
-package dev.drover.explanation;
+package dev.drover.explanation.signer;
 
-import dev.drover.explanation.StoppedResourceExplainer.StopReason;
 import dev.drover.explanation.reason.Reason;
 import dev.drover.model.Role;
 import dev.drover.model.fact.AwaitsHandover;
@@ -18,17 +17,20 @@ import java.util.stream.Stream;
 /**
  * Finds the handover that a primitive waits for: its own, or that of a signer that it runs with.
  */
-final class HandoverExplainer {
+public final class HandoverExplainer {
 
-  private final ExplanationContext context;
+  /** The reason for a wait. An overdue one may never end. */
+  public record Wait(Reason reason, boolean isOverdue) {}
 
-  HandoverExplainer(ExplanationContext context) {
+  private final ExplainedDecision context;
+
+  public HandoverExplainer(ExplainedDecision context) {
     this.context = context;
   }
 
-  /** Returns the handover that keeps a primitive from a role. An overdue one may never end. */
-  Optional<StopReason> findWait(ResourceAssessment primitive, Role role) {
-    return context.decision.executionPolicy().timedWaits().handovers().stream()
+  /** Returns the handover that keeps a primitive from a role. */
+  public Optional<Wait> findWait(ResourceAssessment primitive, Role role) {
+    return context.handoverWaits().stream()
         .filter(wait -> context.isPlacedOn(primitive.id(), wait.node()))
         .filter(
             wait -> isSigner(primitive, wait) ? wait.role() == role : startsWith(primitive, wait))
@@ -50,30 +52,28 @@ final class HandoverExplainer {
   }
 
   /** Whether a fact withholds a role only for as long as a signer waits. */
-  boolean isCausedByHandover(Object hold) {
+  public boolean isCausedByHandover(Object hold) {
     return findSignersBehind(hold).findAny().isPresent();
   }
 
   private Stream<String> findSignersBehind(Object hold) {
     return Stream.concat(
-        context.conclusions.sources(hold, AwaitsHandover.class).map(AwaitsHandover::resource),
+        context.sourcesOf(hold, AwaitsHandover.class).map(AwaitsHandover::resource),
         context
-            .conclusions
-            .sources(hold, WaitsForRole.class)
-            .flatMap(wait -> context.conclusions.sources(wait, Signer.class))
+            .sourcesOf(hold, WaitsForRole.class)
+            .flatMap(wait -> context.sourcesOf(wait, Signer.class))
             .map(Signer::resource));
   }
 
-  private StopReason explain(ResourceAssessment primitive, HandoverWait wait) {
+  private Wait explain(ResourceAssessment primitive, HandoverWait wait) {
     Reason reason =
         new Reason.AwaitsBlock(wait, isSigner(primitive, wait))
             .citing(
                 context
                     .factsAbout(wait.resource(), AwaitsHandover.class, AwaitsHandover::resource)
                     .toList());
-    return wait.isOverdue(context.trace.now())
-        ? StopReason.stopped(
-            reason.advising(RemedyKind.AWAIT_BLOCK.of(wait.resource(), wait.node())))
-        : StopReason.starting(reason);
+    return wait.isOverdue(context.now())
+        ? new Wait(reason.advising(RemedyKind.AWAIT_BLOCK.of(wait.resource(), wait.node())), true)
+        : new Wait(reason, false);
   }
 }

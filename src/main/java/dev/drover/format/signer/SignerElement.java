@@ -1,4 +1,4 @@
-package dev.drover.format.cib;
+package dev.drover.format.signer;
 
 import dev.drover.format.InputException;
 import dev.drover.format.xml.XmlElement;
@@ -8,14 +8,19 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes and reads the records of signers in a {@link MemoryElement}. */
-final class SignerElement {
+/** Writes and reads the records of signers in the element for the memory of a cluster. */
+public final class SignerElement {
   private static final String NAME = "signer";
   private static final String KEEPS_REBOOTS = "keeps-reboots";
 
+  /** Reads an attribute as a whole number, and reports an invalid one. */
+  public interface NumberReader {
+    long read(XmlElement element, String attribute, long defaultValue) throws InputException;
+  }
+
   private SignerElement() {}
 
-  static void write(XmlElement memory, String resource, SignerRecord record) {
+  public static void write(XmlElement memory, String resource, SignerRecord record) {
     XmlElement signer =
         memory
             .add(NAME)
@@ -38,7 +43,7 @@ final class SignerElement {
     }
   }
 
-  static Map<String, SignerRecord> readAll(CibDocument document, XmlElement memory)
+  public static Map<String, SignerRecord> readAll(NumberReader numbers, XmlElement memory)
       throws InputException {
     Map<String, SignerRecord> records = new TreeMap<>();
     for (XmlElement signer : memory.children(NAME).toList()) {
@@ -51,22 +56,22 @@ final class SignerElement {
       records.put(
           signer.get("primitive", ""),
           new SignerRecord(
-              document.number(signer, "unknown-until-ms", 0),
+              numbers.read(signer, "unknown-until-ms", 0),
               signer.get("owner"),
               presences,
-              readTimes(document, signer, "ended"),
-              readTimes(document, signer, "block"),
+              readTimes(numbers, signer, "ended"),
+              readTimes(numbers, signer, "block"),
               signer.get("skipped-on"),
-              signer.get(KEEPS_REBOOTS) == null ? null : readTimes(document, signer, "rebooted")));
+              signer.get(KEEPS_REBOOTS) == null ? null : readTimes(numbers, signer, "rebooted")));
     }
     return records;
   }
 
-  private static Map<String, Long> readTimes(CibDocument document, XmlElement signer, String name)
+  private static Map<String, Long> readTimes(NumberReader numbers, XmlElement signer, String name)
       throws InputException {
     Map<String, Long> times = new TreeMap<>();
     for (XmlElement each : signer.children(name).toList()) {
-      times.put(each.get("host", ""), document.number(each, "at-ms", 0));
+      times.put(each.get("host", ""), numbers.read(each, "at-ms", 0));
     }
     return times;
   }

@@ -1,4 +1,4 @@
-package dev.drover.cli.configuration;
+package dev.drover.cli.signer;
 
 import dev.drover.change.ClusterStore;
 import dev.drover.cli.common.ExitCode;
