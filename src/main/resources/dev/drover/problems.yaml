@@ -105,6 +105,12 @@ Resources:
       A resource was active on several nodes, and `multiple-active` keeps it
       stopped. Find out what started the extra copy and prevent that, and then run
       `drover resource cleanup RESOURCE`.
+  never-seen-running:
+    see: docs/services.md
+    text: |-
+      A service has been started, but its default monitor has never found it
+      running. It may be a job that is meant to exit, so Drover leaves it alone.
+      Restart it, or disable the monitor of such a job.
   foreign-start:
     see: docs/services.md
     text: |-

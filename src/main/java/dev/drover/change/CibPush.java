@@ -35,9 +35,10 @@ public record CibPush(ConfigurationText pushed, @Nullable ConfigurationText orig
     if (present.isCib()) {
       throw conflict("the CIB");
     }
-    String changed = ClusterFileWriter.write(wanted);
-    String written = ClusterFileWriter.write(current);
-    MergeResult merged = ClusterFileMerger.merge(ClusterFileWriter.write(base), changed, written);
+    String changed = ClusterFileWriter.writeSettings(wanted);
+    String written = ClusterFileWriter.writeSettings(current);
+    MergeResult merged =
+        ClusterFileMerger.merge(ClusterFileWriter.writeSettings(base), changed, written);
     if (!merged.conflicts().isEmpty()) {
       throw conflict(String.join(", ", merged.conflicts()));
     }
@@ -58,7 +59,7 @@ public record CibPush(ConfigurationText pushed, @Nullable ConfigurationText orig
 
   /** Returns a text that is the same for cluster files that give the same CIB. */
   private static String normalize(ConfigurationText file) throws IOException, InputException {
-    return ClusterFileWriter.write(
+    return ClusterFileWriter.writeSettings(
         new ConfigurationText("cluster.xml", file.toCib()).readState().configuration());
   }
 

@@ -46,7 +46,7 @@ public interface ConfigurationStore extends AutoCloseable {
         return text;
       }
       StringWriter cib = new StringWriter();
-      CibWriter.write(readState(), cib);
+      CibWriter.write(readState().asCib(), cib);
       return cib.toString();
     }
 

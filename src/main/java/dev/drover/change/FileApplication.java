@@ -10,6 +10,7 @@ import dev.drover.format.yaml.ClusterFileComparison.Difference;
 import dev.drover.format.yaml.ClusterFileMerger;
 import dev.drover.format.yaml.ClusterFileMerger.MergeResult;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.DefaultOrderActions;
 import dev.drover.model.config.SettingSet;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
@@ -69,7 +70,11 @@ public record FileApplication(
                     "warning: the cluster ignores `%s`, which was removed from it"
                         .formatted(node)));
     List<Difference> differences = ShownConfiguration.differences(before, after, store::request);
-    boolean isStored = expectedIndex == null && text.text().equals(present.text());
+    // The stored copy of the same text may still have the orders of release 0.7.0.
+    boolean isStored =
+        expectedIndex == null
+            && text.text().equals(present.text())
+            && !DefaultOrderActions.areUsedIn(after);
     var preview =
         new PreviewConfiguration(store.toFile(text), List.of(), !mode.isSimulation(), true);
     long index = expectedIndex == null ? present.index() : expectedIndex;

@@ -2,6 +2,7 @@ package dev.drover.change;
 
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
+import dev.drover.model.config.FileDefaults;
 import dev.drover.model.config.SettingSet;
 import java.util.Set;
 
@@ -36,7 +37,7 @@ public final class OperatingSettings {
 
   private static Configuration otherSettings(Configuration configuration) {
     return ConfigurationSettings.replaceSets(
-        configuration,
+        configuration.storedWith(FileDefaults.ALWAYS),
         (section, owner, sets) ->
             switch (section) {
               case NODE_ATTRIBUTES -> SettingSet.without(sets, name -> !isAboutFencing(name));

@@ -117,6 +117,7 @@ public final class ClusterController implements ControlledCluster {
   private final ForeignStartRecorder foreignStarts;
   private final ActionStarter actionStarter;
   private final MemoryRecorder memoryRecorder;
+  private final DefaultMonitorResults defaultMonitors;
   private final WaitTimer waitTimer;
   private final WorkerSessions sessions;
   private final ConnectionAgent connectionAgent;
@@ -154,6 +155,7 @@ public final class ClusterController implements ControlledCluster {
             claims,
             handovers);
     this.memoryRecorder = new MemoryRecorder(current);
+    this.defaultMonitors = new DefaultMonitorResults(current);
     this.waitTimer = new WaitTimer(dispatcher, this::replan);
   }
 
@@ -658,8 +660,9 @@ public final class ClusterController implements ControlledCluster {
       @Nullable PendingOperation pending,
       OperationAssignment assignment,
       PlannedOperation operation,
-      OperationResult result,
+      OperationResult reported,
       Instant now) {
+    OperationResult result = defaultMonitors.judge(operation, reported);
     listener.operationFinished(assignment, result);
     current.addEvent(EventLine.operationFinished(operation, result, assignment.token()));
     current.edit(

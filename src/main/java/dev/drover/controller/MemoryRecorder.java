@@ -192,6 +192,7 @@ final class MemoryRecorder {
         update
             .apply()
             .retain(nodes, resources::contains)
+            .retainDefaultMonitors(resources::contains)
             .retainStarts(
                 start -> nodes.contains(start.node()) && resources.contains(start.resource())));
     return update.hasNewLocation();

@@ -12,7 +12,10 @@ public enum Capability {
   TYPED_RESULTS(8),
 
   /** Members check the rules of a backup as stored ones, and a leader reports unloadable rules. */
-  STORED_RULES(8);
+  STORED_RULES(8),
+
+  /** Members give a cluster file its defaults, such as monitors and retries. */
+  FILE_DEFAULTS(8);
 
   /** The oldest release whose nodes and commands are supported. */
   public static final String OLDEST_RELEASE = "0.7.0";

@@ -231,7 +231,8 @@ public final class RecordingMask {
             memory.destinations(),
             memory.starts(),
             memory.guarded(),
-            memory.signers())
+            memory.signers(),
+            memory.monitors())
         .withConditions(memory.trackedConditions().stream().map(this::maskCondition).toList());
   }
 

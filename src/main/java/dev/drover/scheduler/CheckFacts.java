@@ -5,6 +5,7 @@ import dev.drover.model.Score;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.ConditionExpression;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.DefaultOrderActions;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.LocationConstraint.LocationRule;
 import dev.drover.model.config.NodeConfig;
@@ -18,6 +19,7 @@ import dev.drover.model.fact.LocationPreference;
 import dev.drover.model.fact.OrderWithoutNextAction;
 import dev.drover.model.fact.OverriddenAttribute;
 import dev.drover.model.fact.PingBan;
+import dev.drover.model.fact.RetriedByDefault;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.task.Task;
@@ -91,7 +93,7 @@ final class CheckFacts {
   }
 
   private void addMisleadingConstraints() {
-    configuration.orders().stream()
+    DefaultOrderActions.resolve(configuration).stream()
         .filter(order -> order.sets().isEmpty() && order.thenAction() == null)
         .forEach(order -> facts.add(new OrderWithoutNextAction(order.id())));
     configuration.locations().stream()
@@ -127,6 +129,9 @@ final class CheckFacts {
                 context.resourceValues().parameters(primitive.name(), node.id())));
       }
       STATE_CHANGES.forEach(task -> facts.add(input.operations().findOrCreate(primitive, task, 0)));
+      if (input.hasDefaultRetry(primitive.name())) {
+        facts.add(new RetriedByDefault(primitive.name()));
+      }
       CheckConfig.in(primitive.options()).stream()
           .filter(CheckFacts::hasUsableLimits)
           .forEach(check -> addHealthCheck(primitive, check));

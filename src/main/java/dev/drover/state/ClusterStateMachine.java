@@ -3,6 +3,7 @@ package dev.drover.state;
 import dev.drover.model.StoredName;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.EarlierFailures;
 import dev.drover.state.ClusterStateSnapshot.ClusterEvent;
 import dev.drover.state.ClusterStateSnapshot.ClusterEvent.Change;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
@@ -100,7 +101,11 @@ public final class ClusterStateMachine {
       if (mismatch.isPresent()) {
         return EntryResult.rejected(index, mismatch.get());
       }
-      applyOverrides(index, change);
+      if (change.beginsFileDefaults() == null) {
+        applyOverrides(index, change);
+      } else {
+        beginFileDefaults(index, change);
+      }
     } else if (entry instanceof LogEntry.StatusChange change) {
       applyStatus(index, change);
     }
@@ -121,6 +126,9 @@ public final class ClusterStateMachine {
       return EntryResult.rejected(index, String.valueOf(invalid.getMessage()));
     }
     fileConfiguration = configuration;
+    boolean hasDefaults = change.hasFileDefaults() != null && configuration.fileDefaults() != null;
+    snapshot =
+        snapshot.withFileDefaults(hasDefaults ? snapshot.defaultsForNextFile(change.time()) : null);
     String event = change.author() + ": " + describe(change);
     replaceSnapshot(
         snapshot.withConfiguration(
@@ -231,6 +239,20 @@ public final class ClusterStateMachine {
             appendEvents(index, change.time(), change.author(), Change.OVERRIDE, events)));
   }
 
+  private void beginFileDefaults(long index, LogEntry.OverrideChange change) {
+    String event = "all members are upgraded, so the defaults of cluster files apply from now on";
+    replaceSnapshot(
+        snapshot
+            .withFileDefaults(EarlierFailures.beginDefaults(snapshot.status(), change.time()))
+            .withConfiguration(
+                index,
+                snapshot.configurationName(),
+                snapshot.configurationText(),
+                snapshot.overrides(),
+                new LastChange(change.author(), change.time()),
+                appendEvents(index, change.time(), null, Change.CONFIGURATION, List.of(event))));
+  }
+
   private void applyStatus(long index, LogEntry.StatusChange change) {
     snapshot =
         snapshot.withStatus(
@@ -275,7 +297,8 @@ public final class ClusterStateMachine {
     snapshot = newSnapshot;
     state =
         new ClusterState(
-            new Overrides(snapshot.overrides()).apply(fileConfiguration, snapshot.nodes()),
+            new Overrides(snapshot.overrides())
+                .apply(fileConfiguration.storedWith(snapshot.fileDefaults()), snapshot.nodes()),
             snapshot.status());
   }
 }

@@ -1,6 +1,8 @@
 package dev.drover.state;
 
 import dev.drover.model.StoredName;
+import dev.drover.model.config.FileDefaults;
+import dev.drover.model.status.EarlierFailures;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.transport.peer.NodeList;
 import java.util.HashMap;
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param fencingRecords the latest completed fencings, oldest first
  * @param lastChange the last change of configuration or rules; null if there was none
  * @param nodes the list of nodes; null if it was never changed
+ * @param fileDefaults those of the stored cluster file; null for a CIB, and until every member
+ *     knows them
  */
 public record ClusterStateSnapshot(
     long index,
@@ -35,7 +39,8 @@ public record ClusterStateSnapshot(
     @StoredName("news") List<ClusterEvent> events,
     @StoredName("fencings") List<FencingRecord> fencingRecords,
     @StoredName("changed") @Nullable LastChange lastChange,
-    @Nullable NodeList nodes) {
+    @Nullable NodeList nodes,
+    @Nullable FileDefaults fileDefaults) {
 
   /** Returns when the list of nodes changed last, in milliseconds since 1970; null if unknown. */
   public @Nullable Long findLastChangeOfNodes() {
@@ -65,7 +70,8 @@ public record ClusterStateSnapshot(
         newEvents,
         fencingRecords,
         lastChange,
-        newNodes);
+        newNodes,
+        fileDefaults);
   }
 
   /** Returns the state of a new cluster. */
@@ -81,6 +87,7 @@ public record ClusterStateSnapshot(
         new ReportedClusterStatus(true, null, null, List.of(), List.of()),
         List.of(),
         List.of(),
+        null,
         null,
         null);
   }
@@ -114,7 +121,32 @@ public record ClusterStateSnapshot(
         newEvents,
         fencingRecords,
         newChange,
-        nodes);
+        nodes,
+        fileDefaults);
+  }
+
+  /** Returns the defaults of a cluster file that replaces the stored one at a time. */
+  public FileDefaults defaultsForNextFile(long time) {
+    return (fileDefaults == null ? EarlierFailures.beginDefaults(status, time) : fileDefaults)
+        .forNextFile();
+  }
+
+  /** Returns a copy in which the stored file has other defaults. */
+  public ClusterStateSnapshot withFileDefaults(@Nullable FileDefaults newDefaults) {
+    return new ClusterStateSnapshot(
+        index,
+        configurationIndex,
+        configurationName,
+        configurationText,
+        overrides,
+        rulesIndex,
+        rules,
+        status,
+        events,
+        fencingRecords,
+        lastChange,
+        nodes,
+        newDefaults);
   }
 
   ClusterStateSnapshot withRules(
@@ -134,7 +166,8 @@ public record ClusterStateSnapshot(
         newEvents,
         fencingRecords,
         newChange,
-        nodes);
+        nodes,
+        fileDefaults);
   }
 
   public ClusterStateSnapshot withStatus(
@@ -154,7 +187,8 @@ public record ClusterStateSnapshot(
         newEvents,
         newFencingRecords,
         lastChange,
-        nodes);
+        nodes,
+        fileDefaults);
   }
 
   /**

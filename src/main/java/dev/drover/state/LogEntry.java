@@ -20,6 +20,7 @@ public sealed interface LogEntry {
    * @param time in milliseconds since 1970
    * @param removals of the overrides that end with the file; members before protocol version 3
    *     would ignore them
+   * @param hasFileDefaults true if every member knows the defaults of cluster files; otherwise null
    */
   record ConfigurationChange(
       @StoredName("expected") long expectedIndex,
@@ -27,7 +28,8 @@ public sealed interface LogEntry {
       String text,
       @StoredName("by") String author,
       @StoredName("at") long time,
-      @Nullable List<ConfigurationOverride> removals)
+      @Nullable List<ConfigurationOverride> removals,
+      @Nullable Boolean hasFileDefaults)
       implements LogEntry {}
 
   /**
@@ -37,16 +39,28 @@ public sealed interface LogEntry {
    * @param time in milliseconds since 1970
    * @param expectedVersion rejects the entry unless it holds; null accepts any. Members before
    *     protocol version 7 would ignore it.
+   * @param beginsFileDefaults true if the stored cluster file gets its defaults; otherwise null. It
+   *     is no entry of its own, because release 0.7.0 must be able to read the log.
    */
   record OverrideChange(
       @StoredName("amendments") List<ConfigurationOverride> overrides,
       @StoredName("by") String author,
       @StoredName("at") long time,
-      @Nullable ExpectedVersion expectedVersion)
+      @Nullable ExpectedVersion expectedVersion,
+      @Nullable Boolean beginsFileDefaults)
       implements LogEntry {
     /** Creates a change without a condition. */
     public OverrideChange(List<ConfigurationOverride> overrides, String author, long time) {
       this(overrides, author, time, null);
+    }
+
+    /** Creates a change that does not concern the defaults. */
+    public OverrideChange(
+        List<ConfigurationOverride> overrides,
+        String author,
+        long time,
+        @Nullable ExpectedVersion expectedVersion) {
+      this(overrides, author, time, expectedVersion, null);
     }
   }
 

@@ -6,6 +6,7 @@ import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.ClusterMemory.SkippedWaits;
+import dev.drover.model.status.DefaultMonitor;
 import dev.drover.model.status.Destination;
 import dev.drover.model.status.RememberedAttributes;
 import dev.drover.model.status.RememberedStart;
@@ -33,7 +34,8 @@ public record MemoryPatch(
     @Nullable MapPatch<TrackedCondition> conditions,
     @Nullable MapPatch<Destination> destinations,
     @Nullable MapPatch<RememberedStart> starts,
-    @Nullable Map<String, SignerRecord> signers) {
+    @Nullable Map<String, SignerRecord> signers,
+    @Nullable MapPatch<DefaultMonitor> monitors) {
 
   /**
    * The changes of one map.
@@ -110,7 +112,8 @@ public record MemoryPatch(
         MapPatch.between(before == null ? null : conditionsOf(before), conditionsOf(after)),
         betweenDestinations(before, after),
         MapPatch.between(before == null ? null : startsOf(before), startsOf(after)),
-        after.signers());
+        after.signers(),
+        MapPatch.between(before == null ? null : monitorsOf(before), monitorsOf(after)));
   }
 
   private static @Nullable MapPatch<Destination> betweenDestinations(
@@ -130,10 +133,15 @@ public record MemoryPatch(
     return Objects.requireNonNullElse(memory.conditions(), Map.of());
   }
 
+  private static Map<String, DefaultMonitor> monitorsOf(ClusterMemory memory) {
+    return Objects.requireNonNullElse(memory.monitors(), Map.of());
+  }
+
   ClusterMemory applyTo(ClusterMemory before) {
     Map<String, TrackedCondition> tracked = MapPatch.apply(conditions, conditionsOf(before));
     Map<String, Destination> planned = MapPatch.apply(destinations, destinationsOf(before));
     Map<String, RememberedStart> started = MapPatch.apply(starts, startsOf(before));
+    Map<String, DefaultMonitor> monitored = MapPatch.apply(monitors, monitorsOf(before));
     return new ClusterMemory(
         MapPatch.apply(fencings, before.fencings()),
         MapPatch.apply(locations, before.locations()),
@@ -145,7 +153,8 @@ public record MemoryPatch(
         planned.isEmpty() ? null : planned,
         started.isEmpty() ? null : started,
         null,
-        signers);
+        signers,
+        monitored.isEmpty() ? null : monitored);
   }
 
   boolean canSplit() {
@@ -156,7 +165,8 @@ public record MemoryPatch(
         || MapPatch.canSplit(reboots)
         || MapPatch.canSplit(conditions)
         || MapPatch.canSplit(destinations)
-        || MapPatch.canSplit(starts);
+        || MapPatch.canSplit(starts)
+        || MapPatch.canSplit(monitors);
   }
 
   MemoryPatch half(boolean isFirst) {
@@ -170,6 +180,7 @@ public record MemoryPatch(
         MapPatch.half(conditions, isFirst),
         MapPatch.half(destinations, isFirst),
         MapPatch.half(starts, isFirst),
-        signers);
+        signers,
+        MapPatch.half(monitors, isFirst));
   }
 }

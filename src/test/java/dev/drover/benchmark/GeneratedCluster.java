@@ -68,7 +68,8 @@ final class GeneratedCluster {
             List.of(),
             List.of(),
             Map.of(),
-            List.of());
+            List.of(),
+            null);
     return new ClusterState(
         configuration, new ReportedClusterStatus(true, "1", null, states, List.of()));
   }

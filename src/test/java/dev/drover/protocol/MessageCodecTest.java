@@ -112,7 +112,7 @@ class MessageCodecTest {
   static Stream<LogEntry> entries() throws Exception {
     ClusterState state = ClusterFiles.read(Path.of("scenarios/validator-pair/cluster.yaml"));
     return Stream.of(
-        new LogEntry.ConfigurationChange(4, "a.yaml", "nodes: [a]", "ann", 0, null),
+        new LogEntry.ConfigurationChange(4, "a.yaml", "nodes: [a]", "ann", 0, null, null),
         new LogEntry.OverrideChange(
             List.of(
                 new ConfigurationOverride(

@@ -41,6 +41,7 @@ public final class ClusterProblemFinder {
             new MembershipProblems(observation).find(),
             concluded.ofNodes(),
             new SafetyGateProblems(observation).find(),
+            new DefaultMonitorProblems(observation).find(),
             new ForeignStartProblems(observation).find(),
             new KeyProblems(observation).find(),
             new HandoverProblems(observation).find(),

@@ -11,6 +11,7 @@ import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.ConfigurationSettings.Section;
+import dev.drover.model.config.FileDefaults;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.config.SettingSet;
@@ -18,6 +19,7 @@ import dev.drover.model.fact.Finding;
 import dev.drover.model.fact.MigratedAgent;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.EarlierFailures;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.setup.pacemaker.MigratingCluster;
 import dev.drover.setup.pacemaker.PacemakerExport;
@@ -48,9 +50,11 @@ final class MigrationCheck {
    */
   Verification run(PacemakerExport export, PrintWriter err, Object... known) throws InputException {
     Supplier<Scheduler> scheduler = SchedulerLoader.loadInBackground(policy, err);
+    // The failures under Pacemaker are not carried over.
+    FileDefaults defaults = EarlierFailures.beginDefaults(export.state().status(), 0).forNextFile();
     Configuration configuration =
         ConfigurationSettings.replaceSets(
-            export.state().configuration(),
+            export.state().configuration().withFileDefaults(defaults),
             (section, owner, sets) ->
                 section == Section.CLUSTER_OPTIONS
                     ? SettingSet.without(sets, PacemakerExport.MAINTENANCE_MODE::equals)

@@ -4,6 +4,7 @@ import dev.drover.cli.Drover;
 import dev.drover.cli.common.RulesTrialProcess;
 import dev.drover.daemon.rules.RulesTrial;
 import dev.drover.format.PackagedText;
+import dev.drover.model.config.FileDefaults;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.StoredRules;
@@ -67,7 +68,8 @@ public final class EditTraining {
             List.of(),
             List.of(),
             null,
-            null);
+            null,
+            FileDefaults.ALWAYS);
     byte[] input = RulesTrial.encodeComparison(present, rules.entries());
     PrintStream ignored = new PrintStream(OutputStream.nullOutputStream());
     return RulesTrialProcess.run(new ByteArrayInputStream(input), ignored, TrainingCluster.MEMBERS)

@@ -29,7 +29,7 @@ final class ForecastBasis {
   /** Returns a digest that is the same on each leader. */
   static String of(ClusterStateSnapshot snapshot, ClusterState state, Instant now) {
     ReportedClusterStatus status = state.status();
-    MigrationThresholds thresholds = new MigrationThresholds(state.configuration(), now);
+    MigrationThresholds thresholds = new MigrationThresholds(state, now);
     Set<String> facts = new TreeSet<>();
     facts.add("configuration " + snapshot.configurationIndex());
     facts.add("rules " + snapshot.rules().hashCode());

@@ -55,7 +55,7 @@ public final class LogEntryAppender {
    */
   public void appendBarrier(Runnable onCommitted, Consumer<CommandResponse> onFailure) {
     append(
-        new LogEntry.ConfigurationChange(Long.MAX_VALUE, "", "", "", 0, null),
+        new LogEntry.ConfigurationChange(Long.MAX_VALUE, "", "", "", 0, null, null),
         response -> {
           if (response.exitCode() == CommandResponse.UNAVAILABLE) {
             onFailure.accept(response);

@@ -1,10 +1,12 @@
 package dev.drover.daemon.command;
 
+import dev.drover.change.ConfigurationTextReader;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.state.ClusterStateSnapshot;
@@ -57,9 +59,44 @@ public final class StoredConfiguration {
     return replicatedState.current().snapshot();
   }
 
-  /** Reads a text as the state machine would. */
+  /** Reads a text as the state machine would if it were applied now. */
   public Configuration read(String name, String text) {
+    long now = context.currentTimeMillis();
+    return parse(name, text)
+        .storedWith(mayUseFileDefaults() ? snapshot().defaultsForNextFile(now) : null);
+  }
+
+  private Configuration parse(String name, String text) {
     return replicatedState.configurationReader().read(name, text);
+  }
+
+  /** A new cluster does not wait for a member that has not started yet. */
+  private boolean mayUseFileDefaults() {
+    if (snapshot().fileDefaults() != null) {
+      return true;
+    }
+    List<String> members = context.site().memberNames();
+    return snapshot().configurationText().isBlank()
+        ? members.stream()
+            .noneMatch(each -> versions.hasReportedOlder(each, Capability.FILE_DEFAULTS))
+        : members.stream()
+            .allMatch(each -> versions.isUnderstoodBy(each, Capability.FILE_DEFAULTS));
+  }
+
+  /** Whether a cluster file is stored without its defaults, although every member knows them. */
+  public boolean awaitsFileDefaults() {
+    ClusterStateSnapshot snapshot = snapshot();
+    return snapshot.fileDefaults() == null
+        && !snapshot.configurationText().isBlank()
+        && !ConfigurationTextReader.isCibName(snapshot.configurationName())
+        && mayUseFileDefaults();
+  }
+
+  /** Gives the stored cluster file its defaults. */
+  public void beginFileDefaults(String author) {
+    append(
+        new LogEntry.OverrideChange(List.of(), author, context.currentTimeMillis(), null, true),
+        response -> {});
   }
 
   /** Returns the file that was applied last, without overrides. */
@@ -67,7 +104,8 @@ public final class StoredConfiguration {
     ClusterStateSnapshot snapshot = snapshot();
     return snapshot.configurationText().isBlank()
         ? Configuration.EMPTY
-        : read(snapshot.configurationName(), snapshot.configurationText());
+        : parse(snapshot.configurationName(), snapshot.configurationText())
+            .storedWith(snapshot.fileDefaults());
   }
 
   public List<ConfigurationOverride> overridesWith(List<ConfigurationOverride> changes) {
@@ -98,7 +136,8 @@ public final class StoredConfiguration {
             change.file().text(),
             author,
             context.currentTimeMillis(),
-            change.removals().isEmpty() ? null : change.removals()),
+            change.removals().isEmpty() ? null : change.removals(),
+            mayUseFileDefaults() ? Boolean.TRUE : null),
         respond);
   }
 

@@ -24,6 +24,7 @@ public final class SnapshotCopies {
         List.of(),
         List.of(),
         snapshot.lastChange(),
-        snapshot.nodes());
+        snapshot.nodes(),
+        snapshot.fileDefaults());
   }
 }

@@ -11,6 +11,7 @@ import dev.drover.executor.check.OtherNodes;
 import dev.drover.executor.check.ResourceChecks;
 import dev.drover.executor.check.RoleOperation;
 import dev.drover.executor.check.RunningChecks;
+import dev.drover.executor.check.StartupTimes;
 import dev.drover.executor.process.TaskTimer;
 import dev.drover.executor.signer.KeyFileCheck;
 import dev.drover.executor.tools.ToolRequestFolder;
@@ -40,6 +41,7 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
   private final ResourceAgent agents;
   private final StartRecords startRecords;
   private final TaskTimer timer;
+  private final StartupTimes startupTimes = new StartupTimes();
 
   /** Completes during the start of the daemon. */
   final CompletableFuture<ToolRequestFolder.RequestHandler> tools = new CompletableFuture<>();
@@ -97,7 +99,8 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
 
   @Override
   public Started startChecks(AgentCall monitor, Runnable onChange) {
-    ResourceChecks checks = new ResourceChecks(this, monitor.resource(), monitor.agent(), onChange);
+    ResourceChecks checks =
+        new ResourceChecks(this, startupTimes, monitor.resource(), monitor.agent(), onChange);
     checks.start(monitor.parameters(), monitor.expectsPromoted(), monitor.startDelay());
     // A value from the other role would hide a stall on other nodes.
     replaceAttributes(monitor.resource(), checks.attributes());

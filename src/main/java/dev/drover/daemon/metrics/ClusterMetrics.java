@@ -271,8 +271,7 @@ final class ClusterMetrics {
   }
 
   private void setFailures(ClusterState state) {
-    MigrationThresholds thresholds =
-        new MigrationThresholds(state.configuration(), clock.instant());
+    MigrationThresholds thresholds = new MigrationThresholds(state, clock.instant());
     Map<Tags, Double> failCountValues = new LinkedHashMap<>();
     Map<Tags, Double> thresholdValues = new LinkedHashMap<>();
     for (NodeState node : state.status().nodes()) {

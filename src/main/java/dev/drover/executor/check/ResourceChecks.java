@@ -36,6 +36,7 @@ public final class ResourceChecks {
   private static final Duration TICK = Duration.ofMillis(250);
 
   private final CheckHost host;
+  private final StartupTimes startupTimes;
   private final String resource;
   private final boolean isAboutNode;
   private final Runnable onChange;
@@ -61,8 +62,13 @@ public final class ResourceChecks {
 
   /** Creates an instance that calls back whenever {@link #applyTo} gives another result. */
   public ResourceChecks(
-      CheckHost host, String resource, @Nullable AgentId agent, Runnable onChange) {
+      CheckHost host,
+      StartupTimes startupTimes,
+      String resource,
+      @Nullable AgentId agent,
+      Runnable onChange) {
     this.host = host;
+    this.startupTimes = startupTimes;
     this.resource = resource;
     this.isAboutNode = CheckConfig.NODE_AGENT.equals(agent);
     this.onChange = onChange;
@@ -182,8 +188,14 @@ public final class ResourceChecks {
      */
     private boolean hasPassed;
 
+    private final Duration startup;
+
+    /** Whether it has neither passed nor failed yet. */
+    private boolean isStarting = true;
+
     RepeatedCheck(CheckConfig check) {
       this.check = check;
+      this.startup = startupTimes.of(resource, check);
       this.stall = new Stall(check);
       this.lag = new Lag(host, check);
       this.journal = new CheckJournal(host, resource, check.name());
@@ -292,10 +304,11 @@ public final class ResourceChecks {
       hasPassed |= passes && isStable;
       if (problem == null) {
         failures = hasFailed() && !isStable ? failures : 0;
-      } else if (!hasFailed() && (hasPassed || hasElapsed(startTime, check.startup()))) {
+      } else if (!hasFailed() && (hasPassed || hasElapsed(startTime, startup))) {
         failures++;
       }
       hasPassed &= !hasFailed();
+      noteEndOfStartup();
       journal.runEnded(problem, detail);
       latest = new LatestRun(verdict(), lastValue, problem);
       countRunsInStartup(problem);
@@ -316,6 +329,19 @@ public final class ResourceChecks {
         }
       }
       scheduleNextRun();
+    }
+
+    /** The check of a node has no service that a failure would restart. */
+    private void noteEndOfStartup() {
+      if (!isStarting || isAboutNode || !(hasPassed || hasFailed())) {
+        return;
+      }
+      isStarting = false;
+      if (hasPassed) {
+        startupTimes.passedAfter(resource, check, host.timer().now().minus(startTime));
+      } else {
+        startupTimes.ranOut(resource, check);
+      }
     }
 
     private Verdict verdict() {

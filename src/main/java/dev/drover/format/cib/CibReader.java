@@ -131,7 +131,9 @@ public final class CibReader {
     }
     SettingReader settings = new SettingReader(document);
     Configuration configuration =
-        new ConfigurationReader(document, settings).read(configurationOf(cib));
+        new ConfigurationReader(document, settings)
+            .read(configurationOf(cib))
+            .withFileDefaults(FileDefaultsElement.read(document, cib));
     ClusterState state =
         new ClusterState(configuration, new StatusReader(document, settings).read(cib));
     document.throwIfInvalid();

@@ -66,13 +66,18 @@ public final class CibWriter {
   }
 
   /**
-   * Writes a state for Pacemaker's tools: with its templates, and in the words of the schema.
+   * Writes a state for Pacemaker's tools: with its templates and defaults, and in the words of the
+   * schema.
    *
    * @param onViolation receives each attribute that the schema does not allow
    */
   public static void writeForPacemaker(
-      ClusterState state, List<ResourceConfig> templates, Writer out, Consumer<String> onViolation)
+      ClusterState original,
+      List<ResourceConfig> templates,
+      Writer out,
+      Consumer<String> onViolation)
       throws IOException {
+    ClusterState state = original.asCib();
     XmlElement configuration =
         configurationElement(new ConfigurationWithTemplates(state.configuration(), templates));
     configuration
@@ -117,7 +122,7 @@ public final class CibWriter {
       xml.startElement(rootElement(state.status()));
       xml.writeTree(configuration);
       xml.startElement(XmlElement.of("status"));
-      StatusWriter.writeParts(state.status(), xml::writeTree);
+      StatusWriter.writeParts(state, xml::writeTree);
       xml.endElement();
       xml.endElement();
       xml.endDocument();
@@ -131,7 +136,7 @@ public final class CibWriter {
     XmlElement cib = rootElement(state.status());
     cib.add(withUniqueIds(state.configuration()));
     XmlElement status = cib.add("status");
-    StatusWriter.writeParts(state.status(), part -> status.add(part));
+    StatusWriter.writeParts(state, part -> status.add(part));
     return cib;
   }
 

@@ -111,7 +111,8 @@ final class ConfigurationReader {
             operationDefaults,
             readFencingLevels(configuration),
             tags,
-            AlertReader.read(document, configuration));
+            AlertReader.read(document, configuration),
+            null);
     ConfigurationSize.check(result.resources());
     builder.check(result);
     return result;

@@ -9,6 +9,7 @@ import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.ClusterMemory.Move;
+import dev.drover.model.status.DefaultMonitor;
 import dev.drover.model.status.Destination;
 import dev.drover.model.status.RememberedAttributes.Value;
 import dev.drover.model.status.RememberedStart;
@@ -104,6 +105,13 @@ final class MemoryElement {
           .with("promoted", each.isPromotion())
           .with("host", each.node());
     }
+    for (DefaultMonitor each : memory.defaultMonitors()) {
+      element
+          .add("monitored")
+          .with("primitive", each.primitive())
+          .with("every-ms", each.intervalMs())
+          .with("succeeded", each.hasSucceeded());
+    }
     memory.signerRecords().forEach((name, record) -> SignerElement.write(element, name, record));
     return element;
   }
@@ -125,6 +133,7 @@ final class MemoryElement {
     List<TrackedCondition> conditions = new ArrayList<>();
     List<Destination> destinations = new ArrayList<>();
     List<RememberedStart> lastStarts = new ArrayList<>();
+    List<DefaultMonitor> monitors = new ArrayList<>();
     for (XmlElement child : element.children()) {
       long time = document.number(child, "at-ms", 0);
       String node = child.get("host", "");
@@ -154,6 +163,12 @@ final class MemoryElement {
         }
         case "started" ->
             lastStarts.add(new RememberedStart(child.get("primitive", ""), node, time));
+        case "monitored" ->
+            monitors.add(
+                new DefaultMonitor(
+                    child.get("primitive", ""),
+                    document.number(child, "every-ms", 0),
+                    document.booleanValue(child, "succeeded", false)));
         case "reported" ->
             attributes
                 .computeIfAbsent(node, first -> new TreeMap<>())
@@ -198,6 +213,7 @@ final class MemoryElement {
         .withConditions(conditions)
         .withDestinations(destinations)
         .withStarts(lastStarts)
+        .withDefaultMonitors(monitors)
         .withSigners(SignerElement.readAll(document::number, element));
   }
 

@@ -2,8 +2,10 @@ package dev.drover.format.cib;
 
 import dev.drover.format.xml.XmlElement;
 import dev.drover.model.AgentId;
+import dev.drover.model.config.FileDefaults;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterMemory;
+import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -21,7 +23,8 @@ final class StatusWriter {
    * Creates the element of each node and of the tickets, and passes each on before it creates the
    * next.
    */
-  static void writeParts(ReportedClusterStatus status, Consumer<XmlElement> consumer) {
+  static void writeParts(ClusterState state, Consumer<XmlElement> consumer) {
+    ReportedClusterStatus status = state.status();
     status.nodes().forEach(node -> consumer.accept(nodeElement(node)));
     if (!status.tickets().isEmpty()) {
       XmlElement tickets = XmlElement.of("tickets");
@@ -30,6 +33,10 @@ final class StatusWriter {
     }
     if (!status.memory().equals(ClusterMemory.EMPTY)) {
       consumer.accept(MemoryElement.write(status.memory()));
+    }
+    FileDefaults defaults = state.configuration().fileDefaults();
+    if (defaults != null) {
+      consumer.accept(FileDefaultsElement.write(defaults));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.drover.format.configuration;
 
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.DefaultOrderActions;
 import dev.drover.model.config.OrderConstraint;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceSet;
@@ -71,7 +72,7 @@ final class OrderCycleFinder {
     configuration.allResources().forEach(finder::addResource);
     configuration.resourcesByTemplate().forEach(finder::addCollective);
     configuration.tags().forEach(finder::addCollective);
-    configuration.orders().forEach(finder::addConstraint);
+    DefaultOrderActions.resolve(configuration).forEach(finder::addConstraint);
     return finder.search();
   }
 

@@ -4,6 +4,7 @@ import dev.drover.format.InputException;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.Secrets;
+import dev.drover.model.config.StatedDefaults;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -62,14 +63,21 @@ public final class ClusterFileComparison {
     ClusterFileComparison comparison = new ClusterFileComparison();
     comparison.compare(
         List.of(),
-        tree(Secrets.replace(before, isPrivate, mask)),
-        tree(Secrets.replace(after, isPrivate, mask)));
+        tree(Secrets.replace(comparableTo(after, before), isPrivate, mask)),
+        tree(Secrets.replace(comparableTo(before, after), isPrivate, mask)));
     return comparison.found;
+  }
+
+  /** States the defaults of a CIB if it is compared with a cluster file, which has others. */
+  private static Configuration comparableTo(Configuration other, Configuration configuration) {
+    return other.fileDefaults() == null
+        ? configuration
+        : StatedDefaults.forClusterFile(configuration);
   }
 
   private static YamlNode tree(Configuration configuration) {
     try {
-      return NamedItems.parse(ClusterFileWriter.write(configuration));
+      return NamedItems.parse(ClusterFileWriter.writeSettings(configuration));
     } catch (InputException e) {
       throw new IllegalStateException("the generated configuration is not valid YAML", e);
     }

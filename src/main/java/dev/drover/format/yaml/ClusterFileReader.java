@@ -11,6 +11,7 @@ import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.Configuration.ConstraintsByType;
 import dev.drover.model.config.Configuration.FencingLevel;
+import dev.drover.model.config.FileDefaults;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.status.ClusterMemory;
@@ -195,7 +196,8 @@ public final class ClusterFileReader {
                 defaultsReader.node("operation"), "operation-defaults", OptionScope.OPERATION),
             levels,
             tags,
-            new AlertReader(problems, settingReader).read(mapReader.items("alerts")));
+            new AlertReader(problems, settingReader).read(mapReader.items("alerts")),
+            FileDefaults.ALWAYS);
     if (problems.problems().isEmpty()) {
       builder.check(configuration);
     }

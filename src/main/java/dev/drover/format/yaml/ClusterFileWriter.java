@@ -7,9 +7,11 @@ import dev.drover.model.NodeKind;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.Configuration.FencingLevel;
+import dev.drover.model.config.FileDefaults;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.config.StatedDefaults;
 import dev.drover.model.config.StatedWitnesses;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -40,14 +42,19 @@ public final class ClusterFileWriter {
   }
 
   /**
-   * Returns a short cluster file that leads to the same decisions. It contains no defaults,
-   * comments or templates without resources.
+   * Returns a short cluster file that leads to the same decisions. It contains no comments or
+   * templates without resources, and no defaults other than those in which a CIB differs.
    *
    * <p>A CIB may contain settings that no cluster file can, most of them without effect. Comments
    * at the top name those that were omitted.
    */
   public static String write(Configuration configuration) {
     return write(new ConfigurationWithTemplates(configuration, List.of()), List.of());
+  }
+
+  /** Returns the settings of a configuration, which then get the defaults of a cluster file. */
+  public static String writeSettings(Configuration configuration) {
+    return write(configuration.withFileDefaults(FileDefaults.ALWAYS));
   }
 
   /**
@@ -58,7 +65,10 @@ public final class ClusterFileWriter {
   public static String write(ConfigurationWithTemplates content, List<String> omitted) {
     Omissions omissions = new Omissions(false);
     omitted.forEach(omissions::add);
-    return new ClusterFileWriter(content, omissions).write();
+    Configuration stated = StatedDefaults.forClusterFile(content.configuration());
+    return new ClusterFileWriter(
+            new ConfigurationWithTemplates(stated, content.templates()), omissions)
+        .write();
   }
 
   /** Returns the parts that the comments at the top of the cluster file name. */

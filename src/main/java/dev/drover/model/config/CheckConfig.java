@@ -200,6 +200,11 @@ public record CheckConfig(String name, Map<String, String> settings) {
     return duration("timeout", 5);
   }
 
+  /** Whether the time to become ready is fixed. Otherwise it grows if a service needs longer. */
+  public boolean statesStartup() {
+    return settings.containsKey("startup");
+  }
+
   public Duration startup() {
     return duration("startup", 60);
   }

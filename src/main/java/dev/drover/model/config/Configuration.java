@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param resourceDefaults meta options of every resource
  * @param operationDefaults options of every operation
  * @param alerts the programs that are called for events
+ * @param fileDefaults null if Pacemaker's defaults apply: in a CIB, and in data of release 0.7.0
+ *     and earlier
  */
 public record Configuration(
     List<SettingSet> options,
@@ -30,12 +32,13 @@ public record Configuration(
     List<SettingSet> operationDefaults,
     List<FencingLevel> fencingLevels,
     Map<String, List<String>> tags,
-    List<AlertConfig> alerts) {
+    List<AlertConfig> alerts,
+    @Nullable FileDefaults fileDefaults) {
   /** The configuration of a new cluster. */
   public static final Configuration EMPTY =
       new Configuration(
           List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
-          List.of(), List.of(), Map.of(), List.of());
+          List.of(), List.of(), Map.of(), List.of(), null);
 
   /** The option with the name of the cluster. */
   public static final String CLUSTER_NAME = "cluster-name";
@@ -94,12 +97,36 @@ public record Configuration(
         operationDefaults,
         fencingLevels,
         tags,
-        alerts);
+        alerts,
+        fileDefaults);
   }
 
   /** Returns a copy with other resources. */
   public Configuration withResources(List<ResourceConfig> newResources) {
     return with(nodes, newResources);
+  }
+
+  /** Returns a copy with other defaults. */
+  public Configuration withFileDefaults(@Nullable FileDefaults newDefaults) {
+    return new Configuration(
+        options,
+        nodes,
+        resources,
+        locations,
+        colocations,
+        orders,
+        tickets,
+        resourceDefaults,
+        operationDefaults,
+        fencingLevels,
+        tags,
+        alerts,
+        newDefaults);
+  }
+
+  /** Returns a cluster file with the defaults that a cluster gives it; a CIB stays as it is. */
+  public Configuration storedWith(@Nullable FileDefaults ofCluster) {
+    return fileDefaults == null ? this : withFileDefaults(ofCluster);
   }
 
   /** Holds location, colocation, order and ticket constraints together. */
@@ -171,6 +198,7 @@ public record Configuration(
         operationDefaults,
         fencingLevels,
         tags,
-        alerts);
+        alerts,
+        fileDefaults);
   }
 }

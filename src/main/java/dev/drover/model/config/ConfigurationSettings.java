@@ -124,7 +124,8 @@ public final class ConfigurationSettings {
         sets.replace(Section.OPERATION_DEFAULTS, "defaults", old.operationDefaults()),
         fencingLevels,
         old.tags(),
-        alerts);
+        alerts,
+        old.fileDefaults());
   }
 
   private static NodeConfig node(NodeConfig old, SetReplacer sets) {

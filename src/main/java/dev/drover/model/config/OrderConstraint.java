@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstAction {@code start}, {@code stop}, {@code promote} or {@code demote}; null for
  *     {@code start}
  * @param then the resource whose action follows; null if there are sets
- * @param thenAction null for the same as {@code firstAction}
+ * @param thenAction null for the default: see {@link DefaultOrderActions}
  * @param kind {@code Mandatory}, {@code Optional} or {@code Serialize}; null for the default
  * @param symmetrical whether the opposite actions have the opposite order; null for the default of
  *     the kind
@@ -28,4 +28,9 @@ public record OrderConstraint(
     @Nullable String kind,
     @Nullable Boolean symmetrical,
     @Nullable Boolean requireAll,
-    List<ResourceSet> sets) {}
+    List<ResourceSet> sets) {
+  OrderConstraint withThenAction(@Nullable String action) {
+    return new OrderConstraint(
+        id, first, firstAction, then, action, kind, symmetrical, requireAll, sets);
+  }
+}

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -34,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param signers the state of each handover, by the name of its primitive; null if there is none.
  *     The {@link #clockLag} does not apply to it, because its times are compared with those of
  *     blocks.
+ * @param monitors the monitors that primitives have by default, by {@link DefaultMonitor#key}; null
+ *     if none has had a result
  */
 public record ClusterMemory(
     Map<String, Fencing> fencings,
@@ -46,7 +49,8 @@ public record ClusterMemory(
     @Nullable Map<String, Destination> destinations,
     @Nullable Map<String, RememberedStart> starts,
     @Nullable GuardedResources guarded,
-    @Nullable Map<String, SignerRecord> signers) {
+    @Nullable Map<String, SignerRecord> signers,
+    @Nullable Map<String, DefaultMonitor> monitors) {
   /** The memory of a new cluster. */
   public static final ClusterMemory EMPTY =
       new ClusterMemory(
@@ -56,6 +60,7 @@ public record ClusterMemory(
           Map.of(),
           Map.of(),
           ClockLag.NONE,
+          null,
           null,
           null,
           null,
@@ -219,6 +224,7 @@ public record ClusterMemory(
         null,
         null,
         null,
+        null,
         null);
   }
 
@@ -243,7 +249,8 @@ public record ClusterMemory(
             destinations,
             starts,
             guarded,
-            signers));
+            signers,
+            monitors));
   }
 
   public Collection<Destination> plannedDestinations() {
@@ -268,7 +275,8 @@ public record ClusterMemory(
             kept,
             starts,
             guarded,
-            signers);
+            signers,
+            monitors);
   }
 
   public Collection<RememberedStart> lastStarts() {
@@ -306,7 +314,8 @@ public record ClusterMemory(
         destinations,
         all.isEmpty() ? null : all,
         guarded,
-        signers);
+        signers,
+        monitors);
   }
 
   /** Returns the memory for a decision in place of a policy that has failed closed. */
@@ -322,7 +331,8 @@ public record ClusterMemory(
         destinations,
         starts,
         resources,
-        signers);
+        signers,
+        monitors);
   }
 
   public Map<String, SignerRecord> signerRecords() {
@@ -345,7 +355,50 @@ public record ClusterMemory(
         destinations,
         starts,
         guarded,
-        all.isEmpty() ? null : new TreeMap<>(all));
+        all.isEmpty() ? null : new TreeMap<>(all),
+        monitors);
+  }
+
+  public Collection<DefaultMonitor> defaultMonitors() {
+    return monitors == null ? List.of() : monitors.values();
+  }
+
+  public Optional<DefaultMonitor> findDefaultMonitor(String primitive, long intervalMs) {
+    String key = new DefaultMonitor(primitive, intervalMs, false).key();
+    return Optional.ofNullable(monitors == null ? null : monitors.get(key));
+  }
+
+  /** Returns the memory with the state of a monitor; this object if that is no news. */
+  public ClusterMemory withDefaultMonitor(DefaultMonitor monitor) {
+    return withDefaultMonitors(
+        Stream.concat(defaultMonitors().stream(), Stream.of(monitor)).toList());
+  }
+
+  /** Returns the memory with other default monitors; this object if they are the same. */
+  public ClusterMemory withDefaultMonitors(Collection<DefaultMonitor> all) {
+    Map<String, DefaultMonitor> byKey = new TreeMap<>();
+    all.forEach(monitor -> byKey.put(monitor.key(), monitor));
+    return thisIfEqual(
+        new ClusterMemory(
+            fencings,
+            locations,
+            attributes,
+            skippedWaits,
+            reboots,
+            clockLag,
+            conditions,
+            destinations,
+            starts,
+            guarded,
+            signers,
+            all.isEmpty() ? null : byKey));
+  }
+
+  /** Forgets the monitors of all other primitives; returns this object if there are none. */
+  public ClusterMemory retainDefaultMonitors(Predicate<String> isPrimitive) {
+    List<DefaultMonitor> kept =
+        defaultMonitors().stream().filter(each -> isPrimitive.test(each.primitive())).toList();
+    return kept.size() == defaultMonitors().size() ? this : withDefaultMonitors(kept);
   }
 
   /** Returns the memory after a node was fenced. */
@@ -362,7 +415,8 @@ public record ClusterMemory(
         destinations,
         starts,
         guarded,
-        signers);
+        signers,
+        monitors);
   }
 
   /** Returns the memory after a node came back from an unexpected reboot. */
@@ -379,7 +433,8 @@ public record ClusterMemory(
         destinations,
         starts,
         guarded,
-        signers);
+        signers,
+        monitors);
   }
 
   /** Records that a fenced node is in the cluster again; returns this object if that is no news. */
@@ -409,7 +464,8 @@ public record ClusterMemory(
         destinations,
         starts,
         guarded,
-        signers);
+        signers,
+        monitors);
   }
 
   /** Returns the memory after an operator has ended a wait of a resource. */
@@ -433,7 +489,8 @@ public record ClusterMemory(
         destinations,
         starts,
         guarded,
-        signers);
+        signers,
+        monitors);
   }
 
   /** Records the current attributes of a node; returns this object if they have not changed. */
@@ -455,7 +512,8 @@ public record ClusterMemory(
         destinations,
         starts,
         guarded,
-        signers);
+        signers,
+        monitors);
   }
 
   /** Forgets all other nodes and resources; returns this object if there are none. */
@@ -474,7 +532,8 @@ public record ClusterMemory(
             destinations,
             starts,
             guarded,
-            signers));
+            signers,
+            monitors));
   }
 
   /**
@@ -506,7 +565,8 @@ public record ClusterMemory(
             destinations,
             starts,
             guarded,
-            signers));
+            signers,
+            monitors));
   }
 
   private LongStream times() {

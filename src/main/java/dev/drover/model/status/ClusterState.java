@@ -2,8 +2,11 @@ package dev.drover.model.status;
 
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SafeToRunTwice;
+import dev.drover.model.config.StatedDefaults;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Holds the configuration and the reported status that a decision depends on. */
 public record ClusterState(Configuration configuration, ReportedClusterStatus status) {
@@ -12,6 +15,16 @@ public record ClusterState(Configuration configuration, ReportedClusterStatus st
     return memory == status.memory()
         ? this
         : new ClusterState(configuration, status.withMemory(memory));
+  }
+
+  /** Returns the state with a configuration that means the same in a CIB. */
+  public ClusterState asCib() {
+    Set<String> unmonitored =
+        status.memory().defaultMonitors().stream()
+            .filter(monitor -> !monitor.hasSucceeded())
+            .map(DefaultMonitor::primitive)
+            .collect(Collectors.toSet());
+    return new ClusterState(StatedDefaults.forCib(configuration, unmonitored), status);
   }
 
   /** Returns whether the services of a lost member wait until it returns or is confirmed off. */

@@ -2,8 +2,11 @@ package dev.drover.scheduler.conditions;
 
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.DefaultSettings;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.EarlierFailures;
 import dev.drover.model.status.InstanceName;
 import java.time.Instant;
 import java.util.HashMap;
@@ -14,13 +17,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Resolves the {@code migration-threshold} of each resource without a decision. */
 public final class MigrationThresholds {
-  private static final String OPTION = "migration-threshold";
+  private static final String OPTION = DefaultSettings.THRESHOLD;
 
   private final Map<String, Score> thresholds = new HashMap<>();
   private final List<SettingSet> defaults;
+  private final EarlierFailures earlierFailures;
   private final Instant now;
 
-  public MigrationThresholds(Configuration configuration, Instant now) {
+  public MigrationThresholds(ClusterState state, Instant now) {
+    Configuration configuration = state.configuration();
+    this.earlierFailures = new EarlierFailures(state, DefaultSettings.of(configuration));
     this.defaults = configuration.resourceDefaults();
     this.now = now;
     configuration.resources().forEach(resource -> add(resource, null));
@@ -42,10 +48,12 @@ public final class MigrationThresholds {
     ConditionContext context = ConditionContext.atTime(now).withAgent(resource.agent());
     String own = SettingResolver.resolve(resource.meta(), context).get(OPTION);
     String threshold = own == null ? inherited : own;
+    String unstated =
+        earlierFailures.defaultOptionsOf(resource.id()).getOrDefault(OPTION, "INFINITY");
     String effective =
         Objects.requireNonNullElseGet(
             threshold,
-            () -> SettingResolver.resolve(defaults, context).getOrDefault(OPTION, "INFINITY"));
+            () -> SettingResolver.resolve(defaults, context).getOrDefault(OPTION, unstated));
     thresholds.put(resource.id(), Score.parse(effective, Score.INFINITY));
     resource.members().forEach(member -> add(member, threshold));
   }

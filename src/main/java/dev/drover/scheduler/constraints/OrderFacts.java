@@ -1,6 +1,7 @@
 package dev.drover.scheduler.constraints;
 
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.DefaultOrderActions;
 import dev.drover.model.config.OrderConstraint;
 import dev.drover.model.config.ResourceSet;
 import dev.drover.model.fact.OrderPair;
@@ -31,7 +32,7 @@ public final class OrderFacts {
   public static List<OrderPair> of(
       Configuration configuration, ConstraintNameResolver nameResolver) {
     OrderFacts facts = new OrderFacts(nameResolver);
-    configuration.orders().forEach(facts::add);
+    DefaultOrderActions.resolve(configuration).forEach(facts::add);
     return facts.pairs;
   }
 

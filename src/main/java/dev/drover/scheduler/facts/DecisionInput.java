@@ -66,8 +66,7 @@ public final class DecisionInput {
     this.defaults = defaults;
     this.implied = new ImpliedResources(state);
     this.nodes = new NodeTable(state, implied, now);
-    this.definitions =
-        new ResourceDefinitions(implied.resources(), state.configuration().resourceDefaults(), now);
+    this.definitions = new ResourceDefinitions(implied.resources(), state, now);
     this.resources = new ResourceTable(implied, definitions);
     this.operations = new OperationFacts(state.configuration().operationDefaults(), now);
   }
@@ -83,6 +82,11 @@ public final class DecisionInput {
   /** Returns the configured resources, and those that bundles and guests imply. */
   public Stream<ResourceConfig> allDefinitions() {
     return implied.resources().stream().flatMap(ResourceConfig::selfAndDescendants);
+  }
+
+  /** Whether nobody has set the pause before a retry of a resource. */
+  public boolean hasDefaultRetry(String resource) {
+    return definitions.hasDefaultRetry(resource);
   }
 
   ResourceDefinitions definitions() {

@@ -4,6 +4,7 @@ import dev.drover.model.CheckOptions;
 import dev.drover.model.DurationParser;
 import dev.drover.model.Role;
 import dev.drover.model.RoleCommand;
+import dev.drover.model.config.DefaultSettings;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.DuplicateOperation;
@@ -63,11 +64,7 @@ public final class OperationFacts {
                 primitive.name(), factName(operation.name(), interval), interval));
       }
     }
-    if (primitive.options().keySet().stream()
-        .anyMatch(
-            name ->
-                name.startsWith(RoleCommand.PREFIX)
-                    || CheckOptions.belongsToMonitor(name, primitive.options()))) {
+    if (DefaultSettings.needsMonitorAtOnce(primitive.options())) {
       addMonitorIfMissing(primitive, false);
       if (primitive.isInClone()) {
         addMonitorIfMissing(primitive, true);

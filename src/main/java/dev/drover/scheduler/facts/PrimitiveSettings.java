@@ -43,7 +43,7 @@ public final class PrimitiveSettings {
   private PrimitiveSettings(ClusterState state, List<ResourceConfig> resources, Instant now) {
     Configuration configuration = state.configuration();
     nodes = new NodeTable(state, new ImpliedResources(state), now);
-    definitions = new ResourceDefinitions(resources, configuration.resourceDefaults(), now);
+    definitions = new ResourceDefinitions(resources, state, now);
     operations = new OperationFacts(configuration.operationDefaults(), now);
     parameters = new AgentParameterResolver(nodes, new OperationFacts(List.of(), now), now);
   }

@@ -2,21 +2,27 @@ package dev.drover.scheduler.facts;
 
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
+import dev.drover.model.config.DefaultSettings;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.ResourceConfig.OperationConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.CloneAgentStandard;
 import dev.drover.model.fact.Resource;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.EarlierFailures;
 import dev.drover.model.status.FormerSettings;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResourceDefinitions {
   private final List<SettingSet> defaults;
+  private final DefaultSettings defaultSettings;
+  private final EarlierFailures earlierFailures;
+  private final Set<String> retriedByDefault = new HashSet<>();
   private final Instant now;
   private final Map<String, Map<String, String>> options = new LinkedHashMap<>();
   private final MapInterner optionInterner = new MapInterner();
@@ -33,8 +42,10 @@ final class ResourceDefinitions {
   private final List<Resource> clones = new ArrayList<>();
   private final Set<CloneAgentStandard> agentStandards = new LinkedHashSet<>();
 
-  ResourceDefinitions(List<ResourceConfig> resources, List<SettingSet> defaults, Instant now) {
-    this.defaults = defaults;
+  ResourceDefinitions(List<ResourceConfig> resources, ClusterState state, Instant now) {
+    this.defaults = state.configuration().resourceDefaults();
+    this.defaultSettings = DefaultSettings.of(state.configuration());
+    this.earlierFailures = new EarlierFailures(state, defaultSettings);
     this.now = now;
     resources.forEach(resource -> readConfig(resource, List.of(), false));
   }
@@ -49,6 +60,10 @@ final class ResourceDefinitions {
       SettingResolver.resolve(inherited, context).forEach(resolved::putIfAbsent);
     }
     SettingResolver.addTo(resolved, defaults, context);
+    if (!resolved.containsKey(DefaultSettings.RETRY_AFTER)) {
+      retriedByDefault.add(resource.id());
+    }
+    earlierFailures.defaultOptionsOf(resource.id()).forEach(resolved::putIfAbsent);
     Map<String, String> resolvedOptions = optionInterner.intern(resolved);
     options.put(resource.id(), resolvedOptions);
     AgentId agent = resource.agent();
@@ -62,7 +77,7 @@ final class ResourceDefinitions {
               resolvedOptions,
               parameters(resource, enclosing),
               resource.utilization(),
-              resource.operations(),
+              withDefaultMonitors(resource),
               inClone,
               false,
               FormerSettings.UNKNOWN));
@@ -80,6 +95,18 @@ final class ResourceDefinitions {
     for (ResourceConfig member : resource.members()) {
       readConfig(member, enclosingOfMembers, inClone || resource.kind() == ResourceKind.CLONE);
     }
+  }
+
+  private List<OperationConfig> withDefaultMonitors(ResourceConfig primitive) {
+    List<OperationConfig> monitors = defaultSettings.monitorsOf(primitive.id());
+    return monitors.isEmpty()
+        ? primitive.operations()
+        : Stream.concat(primitive.operations().stream(), monitors.stream()).toList();
+  }
+
+  /** Whether nobody has set the pause before a retry of a resource. */
+  boolean hasDefaultRetry(String name) {
+    return retriedByDefault.contains(name);
   }
 
   /**

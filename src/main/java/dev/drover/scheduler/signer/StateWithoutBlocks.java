@@ -95,6 +95,7 @@ public record StateWithoutBlocks(ClusterState rest, List<Block> blocks) {
         memory.destinations(),
         memory.starts(),
         memory.guarded(),
-        signers);
+        signers,
+        memory.monitors());
   }
 }

@@ -14,6 +14,7 @@ import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.ConfigurationSettings.Section;
+import dev.drover.model.config.FileDefaults;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.ValueParser;
@@ -129,7 +130,8 @@ public record PacemakerExport(
 
   private ConfigurationWithTemplates configuration() {
     return new ConfigurationWithTemplates(
-        ConfigurationSettings.replaceSets(content.configuration(), this::forFile),
+        ConfigurationSettings.replaceSets(content.configuration(), this::forFile)
+            .withFileDefaults(FileDefaults.ALWAYS),
         content.templates());
   }
 

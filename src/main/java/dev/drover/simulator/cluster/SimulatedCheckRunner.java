@@ -1,6 +1,7 @@
 package dev.drover.simulator.cluster;
 
 import dev.drover.executor.check.CheckReading;
+import dev.drover.executor.check.StartupTimes;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SettingSet;
@@ -71,6 +72,7 @@ public final class SimulatedCheckRunner {
       Partition partition, String node, String daemonStartId, OperationRecord operation) {}
 
   private final SimulatedWorld world;
+  private final Map<String, StartupTimes> startupTimes = new HashMap<>();
   private final Map<MonitorKey, SimulatedChecks> running = new LinkedHashMap<>();
 
   /** The last one that applies to a check counts. */
@@ -135,7 +137,12 @@ public final class SimulatedCheckRunner {
     monitors.forEach(
         (key, monitor) -> {
           if (!running.containsKey(key) && mayBegin.test(monitor)) {
-            SimulatedChecks checks = new SimulatedChecks(world, monitor, optionsOf(monitor));
+            SimulatedChecks checks =
+                new SimulatedChecks(
+                    world,
+                    monitor,
+                    optionsOf(monitor),
+                    startupTimes.computeIfAbsent(monitor.node(), node -> new StartupTimes()));
             running.put(key, checks);
             added.add(checks);
           }

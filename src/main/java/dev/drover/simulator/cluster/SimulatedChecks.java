@@ -6,6 +6,7 @@ import dev.drover.executor.check.CheckReading;
 import dev.drover.executor.check.FormerValues;
 import dev.drover.executor.check.OtherNodes;
 import dev.drover.executor.check.ResourceChecks;
+import dev.drover.executor.check.StartupTimes;
 import dev.drover.executor.process.TaskTimer;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
@@ -50,12 +51,17 @@ final class SimulatedChecks implements CheckHost, TaskTimer {
 
   private boolean isStarting;
 
-  SimulatedChecks(SimulatedWorld world, DueMonitor monitor, Map<String, String> options) {
+  SimulatedChecks(
+      SimulatedWorld world,
+      DueMonitor monitor,
+      Map<String, String> options,
+      StartupTimes startupTimes) {
     this.world = world;
     this.monitor = monitor;
     this.options = options;
     service = monitor.operation().resource();
-    checks = new ResourceChecks(this, service, monitor.history().agent(), this::report);
+    checks =
+        new ResourceChecks(this, startupTimes, service, monitor.history().agent(), this::report);
   }
 
   /** Runs each check for the first time. A promotion may wait for that, although no time passes. */

@@ -88,6 +88,7 @@ class RulesTrialProcessTest {
             List.of(),
             List.of(),
             null,
+            null,
             null);
     List<String> losses = List.of("pcmk1", "pcmk2");
 
@@ -149,6 +150,7 @@ class RulesTrialProcessTest {
             empty.status(),
             List.of(),
             List.of(),
+            null,
             null,
             null);
     return runTrial(List.of("a", "b"), snapshot);

@@ -300,7 +300,7 @@ class HandoverEnforcerTest {
   void changeByAnOlderLeaderErasesTheRecord() {
     ReportedClusterStatus status = fixture.replicatedState.status();
     MemoryPatch unchanged =
-        new MemoryPatch(null, null, null, null, null, null, null, null, null, null);
+        new MemoryPatch(null, null, null, null, null, null, null, null, null, null, null);
     StatusPatch older = new StatusPatch(true, List.of(), List.of(), null, unchanged, null);
     assertThat(StatusPatch.between(status, status).applyTo(status).memory())
         .isEqualTo(status.memory());

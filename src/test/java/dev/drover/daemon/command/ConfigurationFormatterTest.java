@@ -43,7 +43,7 @@ class ConfigurationFormatterTest {
   }
 
   private String format(String name, String text, ConfigurationOverride... configurationOverrides) {
-    stateMachine.apply(1, new LogEntry.ConfigurationChange(-1, name, text, "ann", 0, null));
+    stateMachine.apply(1, new LogEntry.ConfigurationChange(-1, name, text, "ann", 0, null, null));
     stateMachine.apply(2, new LogEntry.OverrideChange(List.of(configurationOverrides), "ann", 0));
     return ConfigurationCommandHandler.format(stateMachine.snapshot());
   }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Counts the updates that changes of configuration and rules cause. */
 class AppliedConfigurationNotifierTest {
   private static final LogEntry CONFIGURATION_CHANGE =
-      new LogEntry.ConfigurationChange(-1, "c.yaml", "", "ann", 0, null);
+      new LogEntry.ConfigurationChange(-1, "c.yaml", "", "ann", 0, null, null);
   private static final LogEntry RULES_CHANGE = new LogEntry.RulesChange(-1, Map.of(), "ann", 0);
 
   private final Deque<Runnable> loop = new ArrayDeque<>();

@@ -165,7 +165,8 @@ class FencingDispatcherTest {
             List.of(),
             List.of(),
             Map.of(),
-            List.of());
+            List.of(),
+            null);
     FencingAssignment assignment =
         new FencingAssignment(LeaderToken.NONE, 1, "c", "off", 15_000, 0, 20_000, null);
     return FencingDispatcher.timeout(assignment, configuration, Instant.EPOCH);

@@ -17,6 +17,7 @@ import dev.drover.executor.check.CheckHost;
 import dev.drover.executor.check.CheckReading;
 import dev.drover.executor.check.OtherNodes;
 import dev.drover.executor.check.ResourceChecks;
+import dev.drover.executor.check.StartupTimes;
 import dev.drover.executor.process.TaskTimer;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
@@ -259,7 +260,8 @@ final class SampleMetrics implements AutoCloseable {
 
   /** Starts a health check on this node, whose first run has a result at once. */
   void runCheck(CheckConfig check, CheckReading reading) {
-    ResourceChecks checks = new ResourceChecks(new SingleRunHost(reading), "web", null, () -> {});
+    ResourceChecks checks =
+        new ResourceChecks(new SingleRunHost(reading), new StartupTimes(), "web", null, () -> {});
     checks.start(check.toOptions(), false, Duration.ZERO);
     context.statistics().checks().add(checks);
   }

@@ -56,6 +56,7 @@ class IsolatedChecksTest {
             List.of(),
             List.of(),
             null,
+            null,
             null);
     TransitionPlanner planner = SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls;
     AtomicInteger loads = new AtomicInteger();

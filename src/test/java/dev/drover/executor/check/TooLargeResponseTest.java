@@ -60,7 +60,8 @@ class TooLargeResponseTest {
             .formatted(limit);
     ResourceConfig resource =
         ClusterFileReader.read(file, "cluster.yaml").configuration().resources().get(0);
-    ResourceChecks checks = new ResourceChecks(new Host(), "node", resource.agent(), () -> {});
+    ResourceChecks checks =
+        new ResourceChecks(new Host(), new StartupTimes(), "node", resource.agent(), () -> {});
     checks.start(SettingSet.combine(resource.meta()), false, Duration.ZERO);
     return checks;
   }

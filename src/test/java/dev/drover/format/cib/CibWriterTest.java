@@ -45,7 +45,7 @@ class CibWriterTest {
     Configuration configuration =
         new Configuration(
             options, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
-            List.of(), List.of(), Map.of(), List.of());
+            List.of(), List.of(), Map.of(), List.of(), null);
     return new ClusterState(
         configuration, new ReportedClusterStatus(true, null, null, List.of(), List.of()));
   }

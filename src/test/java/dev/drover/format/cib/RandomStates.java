@@ -147,7 +147,8 @@ final class RandomStates {
                     1 + random.nextInt(9),
                     List.of("fence"))),
         Map.of("tag", List.of("a", "b")),
-        upToTwo(this::alert));
+        upToTwo(this::alert),
+        null);
   }
 
   private AlertConfig alert() {

@@ -12,6 +12,6 @@ public final class Configurations {
       List<SettingSet> options, List<NodeConfig> nodes, List<ResourceConfig> resources) {
     return new Configuration(
         options, nodes, resources, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
-        List.of(), Map.of(), List.of());
+        List.of(), Map.of(), List.of(), null);
   }
 }

@@ -115,7 +115,7 @@ public final class ConfigurationCommandHandler {
         request.requestedBy(),
         isPrivate -> {
           Configuration masked = Secrets.replace(file, isPrivate, secret -> Secrets.MASK);
-          request.respond(state.toResponse(ClusterFileWriter.write(masked)));
+          request.respond(state.toResponse(ClusterFileWriter.writeSettings(masked)));
         });
   }
 

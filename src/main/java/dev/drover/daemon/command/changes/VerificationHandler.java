@@ -223,7 +223,8 @@ public final class VerificationHandler {
             List.of(),
             List.of(),
             null,
-            stored.snapshot().nodes()),
+            stored.snapshot().nodes(),
+            state.configuration().fileDefaults()),
         runsOwnChecks);
   }
 

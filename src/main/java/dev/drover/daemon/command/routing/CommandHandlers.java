@@ -15,6 +15,7 @@ import dev.drover.daemon.command.changes.CleanupHandler;
 import dev.drover.daemon.command.changes.CommandForecasts;
 import dev.drover.daemon.command.changes.ConfigurationCommandHandler;
 import dev.drover.daemon.command.changes.EndedOverrideRemover;
+import dev.drover.daemon.command.changes.FileDefaultsStarter;
 import dev.drover.daemon.command.changes.LocationCommandHandler;
 import dev.drover.daemon.command.changes.MigrationHandler;
 import dev.drover.daemon.command.changes.PreviewedRules;
@@ -217,6 +218,7 @@ final class CommandHandlers {
             replicatedState,
             reachableNodes);
     agentCatalogue = new AgentCatalogueHandler(survey);
+    new FileDefaultsStarter(context, stored, () -> leadership.activeLeader() != null).start();
     new EndedOverrideRemover(
             context, stored, () -> leadership.activeLeader() != null, finisher, restartFinisher)
         .start();

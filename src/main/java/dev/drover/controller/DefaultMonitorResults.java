@@ -1,0 +1,106 @@
+package dev.drover.controller;
+
+import dev.drover.controller.dispatch.WorkingState;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.DefaultSettings;
+import dev.drover.model.config.FileDefaults;
+import dev.drover.model.status.ClusterMemory;
+import dev.drover.model.status.DefaultMonitor;
+import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.OperationRecord;
+import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.SignerConflict;
+import dev.drover.model.task.Task;
+import dev.drover.state.OperationHistoryWriter.HistoryEntry;
+import dev.drover.state.PlannedOperation;
+import java.util.Optional;
+
+/**
+ * Lets a monitor that nobody has configured count only after it has once succeeded. Otherwise it
+ * would repeat a job that is meant to exit. Its earlier failures stay out of the history, where the
+ * rules of any release would act on them.
+ */
+final class DefaultMonitorResults {
+  private final WorkingState current;
+  private Configuration configuration = Configuration.EMPTY;
+  private DefaultSettings settings = DefaultSettings.NONE;
+
+  DefaultMonitorResults(WorkingState current) {
+    this.current = current;
+  }
+
+  /** Remembers what a result says about such a monitor, and returns the result to record. */
+  OperationResult judge(PlannedOperation operation, OperationResult result) {
+    HistoryEntry entry = operation.entry();
+    if (result.status() == OperationResult.CANCELLED || !isDefaultMonitor(entry)) {
+      return result;
+    }
+    String primitive = InstanceName.primitiveOf(entry.resource());
+    Optional<DefaultMonitor> known = memory().findDefaultMonitor(primitive, entry.intervalMs());
+    boolean hasSucceeded =
+        operation.isExpectedResult(result)
+            || known
+                .map(DefaultMonitor::hasSucceeded)
+                .orElseGet(() -> hasRecordedSuccess(operation));
+    if (!hasSucceeded && isUnmistakable(operation, result)) {
+      return result;
+    }
+    DefaultMonitor monitor = new DefaultMonitor(primitive, entry.intervalMs(), hasSucceeded);
+    current.set(current.state().withMemory(memory().withDefaultMonitor(monitor)));
+    return hasSucceeded ? result : OperationResult.exited(entry.expectedRc());
+  }
+
+  private boolean isDefaultMonitor(HistoryEntry entry) {
+    if (entry.task() != Task.MONITOR
+        || entry.intervalMs() == 0
+        || entry.expectedRc() == OcfExitCode.NOT_RUNNING) {
+      return false;
+    }
+    if (configuration != current.state().configuration()) {
+      configuration = current.state().configuration();
+      settings = DefaultSettings.of(configuration);
+    }
+    return settings.hasMonitor(InstanceName.primitiveOf(entry.resource()), entry.intervalMs());
+  }
+
+  /** Whether the same monitor has succeeded while the file still stated it. */
+  private boolean hasRecordedSuccess(PlannedOperation operation) {
+    HistoryEntry entry = operation.entry();
+    return current.state().status().findNode(operation.node()).stream()
+        .flatMap(node -> node.findHistory(entry.historyName()).stream())
+        .flatMap(history -> history.operations().stream())
+        .filter(record -> record.operation() == Task.MONITOR && record.intervalMs() > 0)
+        .filter(record -> record.expectedExitCode() == entry.expectedRc())
+        .anyMatch(DefaultMonitorResults::isSuccess);
+  }
+
+  private static boolean isSuccess(OperationRecord record) {
+    return !record.awaitsResult() && !record.hasFailed();
+  }
+
+  /**
+   * Whether a failure cannot be the regular end of a job. An agent gives a reason for a missing
+   * service if that has crashed. A crash before the defaults applied was left alone, and stays so.
+   */
+  private boolean isUnmistakable(PlannedOperation operation, OperationResult result) {
+    boolean hasCrashed = result.exitCode() == OcfExitCode.NOT_RUNNING && !result.reason().isEmpty();
+    return SignerConflict.isReportedBy(operation.entry().agent(), result)
+        || (hasCrashed && hasStartedUnderDefaults(operation));
+  }
+
+  private boolean hasStartedUnderDefaults(PlannedOperation operation) {
+    FileDefaults defaults = configuration.fileDefaults();
+    return defaults != null
+        && memory().lastStarts().stream()
+            .anyMatch(
+                start ->
+                    start.resource().equals(operation.entry().resource())
+                        && start.node().equals(operation.node())
+                        && start.time() >= defaults.since());
+  }
+
+  private ClusterMemory memory() {
+    return current.state().status().memory();
+  }
+}

@@ -1,0 +1,100 @@
+package dev.drover.model.config;
+
+import static java.util.function.Predicate.not;
+
+import dev.drover.model.config.Configuration.ConstraintsByType;
+import dev.drover.model.config.ResourceConfig.OperationConfig;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** States the defaults of a configuration, so that it keeps its meaning in the other format. */
+public final class StatedDefaults {
+  private static final Map<String, String> PACEMAKER_VALUES =
+      Map.of(
+          DefaultSettings.STICKINESS, "0",
+          DefaultSettings.THRESHOLD, "INFINITY",
+          DefaultSettings.RETRY_AFTER, "0");
+
+  private final Configuration configuration;
+  private final DefaultSettings defaults;
+  private final Predicate<String> isMonitored;
+
+  private StatedDefaults(Configuration configuration, Predicate<String> isMonitored) {
+    this.configuration = configuration;
+    this.defaults = DefaultSettings.asClusterFile(configuration);
+    this.isMonitored = isMonitored;
+  }
+
+  /**
+   * Returns a configuration that means the same as a CIB.
+   *
+   * @param unmonitored the primitives whose default monitors do not count
+   */
+  public static Configuration forCib(Configuration configuration, Set<String> unmonitored) {
+    return configuration.fileDefaults() == null
+        ? configuration
+        : new StatedDefaults(configuration, not(unmonitored::contains))
+            .stateAll()
+            .withFileDefaults(null);
+  }
+
+  /** Returns a configuration that means the same as a cluster file. */
+  public static Configuration forClusterFile(Configuration configuration) {
+    return configuration.fileDefaults() == null
+        ? new StatedDefaults(configuration, primitive -> false)
+            .stateAll()
+            .withFileDefaults(FileDefaults.ALWAYS)
+        : configuration;
+  }
+
+  private Configuration stateAll() {
+    return configuration
+        .withResources(
+            configuration.resources().stream()
+                .map(outermost -> withMonitors(withOptions(outermost)))
+                .toList())
+        .withConstraints(
+            new ConstraintsByType(
+                configuration.locations(),
+                configuration.colocations(),
+                DefaultOrderActions.stateAll(configuration),
+                configuration.tickets()));
+  }
+
+  private ResourceConfig withOptions(ResourceConfig outermost) {
+    Map<String, String> values = new LinkedHashMap<>(defaults.optionsOf(outermost.id()));
+    values.keySet().removeAll(SettingSet.combine(configuration.resourceDefaults()).keySet());
+    values.keySet().removeAll(SettingSet.combine(outermost.meta()).keySet());
+    if (values.isEmpty()) {
+      return outermost;
+    }
+    if (configuration.fileDefaults() == null) {
+      values.replaceAll(PACEMAKER_VALUES::getOrDefault);
+    }
+    List<SettingSet> sets = new ArrayList<>(outermost.meta());
+    sets.add(SettingSet.unconditional(outermost.id() + "-defaults", values));
+    return outermost.with(sets, outermost.utilization(), outermost.members());
+  }
+
+  private ResourceConfig withMonitors(ResourceConfig resource) {
+    List<OperationConfig> operations = new ArrayList<>(resource.operations());
+    for (OperationConfig monitor : defaults.monitorsOf(resource.id())) {
+      operations.add(isMonitored.test(resource.id()) ? monitor : disable(monitor));
+    }
+    List<ResourceConfig> members = resource.members().stream().map(this::withMonitors).toList();
+    return resource
+        .with(resource.meta(), resource.utilization(), members)
+        .withSettings(resource.meta(), resource.parameters(), resource.utilization(), operations);
+  }
+
+  private static OperationConfig disable(OperationConfig monitor) {
+    Map<String, String> attributes = new LinkedHashMap<>(monitor.attributes());
+    attributes.put("enabled", "false");
+    return new OperationConfig(
+        monitor.id(), monitor.name(), monitor.interval(), attributes, List.of(), List.of());
+  }
+}
