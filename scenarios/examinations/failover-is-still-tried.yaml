@@ -8,6 +8,7 @@ cluster:
   resources:
     - primitive: web
       agent: systemd:nginx
+      operations: {monitor: {interval: 10s, enabled: false}}
       checks:
         config: {command: "nginx -t", role: Stopped}
         backups: {command: "check-backups", affects: status}

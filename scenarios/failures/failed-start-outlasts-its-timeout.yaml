@@ -7,7 +7,10 @@ cluster:
   options: {fencing-enabled: false}
   nodes: [a]
   resources:
-    - {primitive: web, agent: "ocf:pacemaker:Dummy", options: {failure-timeout: 1min}}
+    - primitive: web
+      agent: ocf:pacemaker:Dummy
+      options: {failure-timeout: 1min}
+      operations: {monitor: {interval: 10s, enabled: false}}
 steps:
   - when:
       - fails: {resource: web, operation: start, on: a}

@@ -10,7 +10,7 @@ cluster:
     - primitive: web
       agent: ocf:pacemaker:Dummy
       options: {failure-timeout: 1min}
-      operations: {stop: {on-fail: ignore}}
+      operations: {stop: {on-fail: ignore}, monitor: {interval: 10s, enabled: false}}
 steps:
   - then:
       - {runs: web, on: a}

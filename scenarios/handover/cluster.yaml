@@ -4,7 +4,7 @@
 cluster: validator
 options: {priority-fencing-delay: 15s, priority-fencing-power-check: true}
 defaults:
-  resource: {resource-stickiness: 100, migration-threshold: 2, failure-timeout: 10min}
+  resource: {resource-stickiness: 100, migration-threshold: 2, failure-timeout: 10min, x-drover-retry-after: 0}
 nodes: [node1, node2]
 resources:
   - group: Peer

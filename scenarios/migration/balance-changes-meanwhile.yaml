@@ -5,6 +5,7 @@ about: >
   distribution would now be chosen. The migrations that have begun are completed, and no machine restarts.
 cluster:
   options: {fencing-enabled: false}
+  defaults: {resource: {resource-stickiness: 0}}
   nodes: [a, b]
   resources:
     - {primitive: mail, agent: "ocf:pacemaker:Dummy", options: {allow-migrate: true}, operations: {monitor: 10s}}

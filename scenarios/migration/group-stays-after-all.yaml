@@ -11,7 +11,10 @@ cluster:
       members:
         - {primitive: vm1, agent: "ocf:pacemaker:Dummy", options: {allow-migrate: true}}
         - {primitive: vm2, agent: "ocf:pacemaker:Dummy", options: {allow-migrate: true}}
-    - {primitive: clock, agent: "ocf:pacemaker:Dummy", options: {target-role: Stopped}}
+    - primitive: clock
+      agent: ocf:pacemaker:Dummy
+      options: {target-role: Stopped}
+      operations: {monitor: {interval: 10s, enabled: false}}
   constraints:
     - {locate: site, on: a, score: 10}
     - {locate: clock, on: a, score: 10}

@@ -22,7 +22,7 @@ steps:
     then:
       - in-order: [fence far, stop far, start web]
       - {node: far, is: offline}
-      - {runs: web, on: b}
+      - {runs: web, on: a}
   - when:
       - comes-up: far
       - cleaned-up: far

@@ -184,6 +184,16 @@ Pairs and voters:
       A pair has no `priority-fencing-delay`, and `pcmk_delay_base` or `delay`
       gives one member a longer fencing delay. That member wins every network
       split, even when it is the idle one. Use `priority-fencing-delay`.
+  no-nodes:
+    text: |-
+      The configuration has resources, but no nodes. Nothing can run, and most
+      other checks need nodes, so they report nothing.
+  node-timeout-unstated:
+    see: docs/fencing.md
+    text: |-
+      The site files have a node timeout, from `cluster init --node-timeout`, but
+      the option `node-timeout` is not set. A simulation of the cluster file
+      cannot know that time, so its outages are too short. Set the option too.
   no-reach:
     see: docs/two-members.md
     text: |-
@@ -285,8 +295,9 @@ Placement:
   no-stickiness:
     severity: [advice]
     text: |-
-      A service that can move has no `resource-stickiness`. When a failed node
-      returns, the service may be interrupted a second time, only to move back.
+      A service that can move has a `resource-stickiness` of 0, the default in a
+      CIB. When a failed node returns, the service may be interrupted a second
+      time, only to move back.
   moves-back:
     severity: [advice]
     text: |-
@@ -299,19 +310,18 @@ Placement:
   no-migration-threshold:
     severity: [advice]
     text: |-
-      A monitored service that can move has no `migration-threshold`. However
-      often its monitor fails on a node, it restarts there, as long as the start
-      succeeds. A clone that is not promotable is reported only if a mandatory
-      colocation ties it to such a service, for example a cloned proxy that an
-      address must run with. A group is not reported if one of its members has a
-      threshold. A monitor of the unpromoted role does not count.
+      A monitored service has no `migration-threshold`, as in a CIB. However often
+      its monitor fails on a node, it restarts there, if the start succeeds. A
+      clone that is not promotable is reported only if a mandatory colocation ties
+      it to a service that can move. A group is not reported if one of its members
+      has a threshold. A monitor of the unpromoted role does not count.
   failures-never-expire:
     text: |-
-      A monitored service has a `migration-threshold`, but no `failure-timeout`.
-      Failures that are months apart add up, and ban it from one node after the
-      other. In the end it stays stopped until `drover resource cleanup`. Set
-      `failure-timeout`, or accept the finding if an operator must inspect a node
-      before the service returns to it.
+      A monitored service has a `migration-threshold`, but neither a
+      `failure-timeout` nor retries. Failures that are months apart add up, and ban
+      it from one node after the other. In the end it stays stopped until
+      `drover resource cleanup`. Set `failure-timeout`, or accept the finding if an
+      operator must inspect a node before the service returns to it.
   moves-back-and-forth:
     text: |-
       `migration-threshold` is at most 3, `failure-timeout` at most 30 minutes,
@@ -326,10 +336,10 @@ Placement:
       and resources that are ordered before the clone are not reported.
   order-action-omitted:
     text: |-
-      An order begins with `promote`, `demote` or `stop`, and omits its second
-      action, which is then the same as the first. So `order: [promote db, web]`
-      does not delay the start of `web`. Write `start web`, or name the other
-      action if you mean it. In a CIB, set `then-action`.
+      An order omits its second action, which is then the same as the first. So
+      `order: [stop db, web]` does not delay the start of `web`. Write
+      `start web`, or name the other action if you mean it. In a CIB, set
+      `then-action`, also after `promote` and `demote`.
   location-option-ignored:
     text: |-
       A location has both `role` and `rules`, or it uses `where` or `rules` and
@@ -392,8 +402,9 @@ Disks and addresses:
       those with `nic: lo`, are not reported.
   address-not-colocated:
     text: |-
-      An address is ordered before or after a service, but is colocated with none.
-      Clients can then reach a node without the service.
+      An address is ordered before or after a service, or after a promotion, but is
+      colocated with none. Clients can then reach a node without the service, or an
+      unpromoted instance.
 
 Health:
   health-below-stickiness:
@@ -524,11 +535,11 @@ Maintenance:
 Operations:
   no-monitor:
     text: |-
-      A resource, or its unpromoted role, has no enabled recurring monitor, so its
-      death goes unnoticed. Fencing devices and connections to remote nodes are
-      not reported. A monitor that never runs does not count: one with
-      `role: Started` in a promotable clone, or with `role: Unpromoted` outside of
-      one.
+      A resource of a CIB, or its unpromoted role, has no enabled recurring monitor,
+      so its death goes unnoticed. Fencing devices and connections to remote nodes
+      are not reported. A monitor that never runs does not count, even in a cluster
+      file: one with `role: Started` in a promotable clone, or with
+      `role: Unpromoted` outside of one.
   no-promoted-monitor:
     text: |-
       A promotable resource has no monitor with `role: Promoted`. Add one with an

@@ -347,8 +347,8 @@ resource:
   resource-stickiness:
     type: score
     meaning: >-
-      The score that a running resource gets for its present node, so that it stays there. The default is 1 for instances of
-      clones, and otherwise 0. A negative value has no effect.
+      The score that a running resource gets for its present node, so that it stays there. The default is 1; in a CIB, it is
+      0 outside clones. A negative value has no effect.
   requires:
     type: choice
     values: [nothing, quorum, fencing, unfencing]
@@ -368,10 +368,10 @@ resource:
       an instance can then start one at once.
   migration-threshold:
     type: score
-    default: INFINITY
     meaning: >-
       The number of failures on a node after which the resource may not run there. With `0`, no fail count bans it, not even
-      that of a failed start.
+      that of a failed start. The default is 3. It is `INFINITY` in a CIB, for fencing devices, bundles, connections and hosts of
+      guest nodes, and for a clone that is promotable or with which no other resource must run.
   failure-timeout:
     type: duration
     default: "0"
@@ -383,10 +383,10 @@ resource:
       parameters change.
   x-drover-retry-after:
     type: duration
-    default: "0"
     meaning: >-
       The first pause after which a service is tried again if its failures have left it no node; `0` for never. The pause
-      doubles with each retry, five times at most.
+      doubles with each retry, five times at most. The default is `10s`. It is `0` in a CIB, and for fencing devices, bundles and
+      connections.
   x-drover-other-signer-exit-codes:
     type: text
     applies: unit

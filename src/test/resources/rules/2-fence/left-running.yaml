@@ -4,6 +4,14 @@
     concludes: [{NodeReturnAwaited: [n1, true]}]
   silent:
     - changed: {CanBeFenced: n2}
+    - with: {OnlyIsolated: n1}
+
+"A node that fencing has only isolated from its storage must return or be confirmed down":
+  fires:
+    given: [{OnlyIsolated: n1}]
+    concludes: [{NodeReturnAwaited: [n1, false]}]
+  silent:
+    - given: [{LeftWithRunningServices: n1}]
 
 "A node that left with running services and cannot be fenced must return or be confirmed down":
   fires:

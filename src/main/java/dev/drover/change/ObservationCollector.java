@@ -11,6 +11,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.fact.AdvisedTimeout;
 import dev.drover.model.fact.FindingText;
 import dev.drover.model.fact.MissingAgent;
+import dev.drover.model.fact.SiteNodeTimeout;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.fact.WithoutReach;
 import dev.drover.transport.peer.PeerRole;
@@ -117,6 +118,9 @@ public final class ObservationCollector {
   /** Adds which machines vote. */
   public void addSite(SiteConfiguration site) {
     facts.add(votersOf(site));
+    if (!site.timeouts().machine().isZero()) {
+      facts.add(new SiteNodeTimeout(site.timeouts().machine().toMillis()));
+    }
     if (site.role() == PeerRole.MEMBER && site.networkCheckAddresses().isEmpty()) {
       facts.add(new WithoutReach(site.node()));
     }

@@ -28,6 +28,7 @@ import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.JudgedExaminations;
 import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
@@ -603,6 +604,21 @@ public final class ClusterController implements ControlledCluster {
    */
   public void fencingFinished(
       FencingAssignment fencing, boolean succeeded, String reason, Instant now) {
+    finishFencing(fencing, succeeded, List.of(), reason, now);
+  }
+
+  /** Handles fencing that has succeeded, but may have left the node its power. */
+  public void nodeIsolated(FencingAssignment fencing, String reason, Instant now) {
+    finishFencing(
+        fencing, true, IsolatedSigners.findClaims(state(), fencing.target()), reason, now);
+  }
+
+  private void finishFencing(
+      FencingAssignment fencing,
+      boolean succeeded,
+      List<Claim> keptClaims,
+      String reason,
+      Instant now) {
     PendingOperation pending = operationTracker.remove(fencing);
     if (pending == null) {
       return;
@@ -623,13 +639,16 @@ public final class ClusterController implements ControlledCluster {
       current.set(
           FencingResultRecorder.record(
               state(), pending, fencing, succeeded, latestTransition, current::addEvent, now));
+      if (!keptClaims.isEmpty()) {
+        current.edit(status -> IsolatedSigners.keep(status, fencing.target(), keptClaims, now));
+      }
       operationTracker.countFencingResult(pending, fencing, succeeded);
       if (!succeeded) {
         FencingResultRecorder.endFailedRequest(
             current, fencing, dispatcher.fencingMemberCount(state()));
       }
     }
-    if (!succeeded || pending.action == null) {
+    if (!succeeded || pending.action == null || !keptClaims.isEmpty()) {
       planning.requestPlan();
     }
     if (pending.action != null && activeTransition != null) {

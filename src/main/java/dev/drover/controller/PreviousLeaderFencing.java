@@ -1,6 +1,7 @@
 package dev.drover.controller;
 
 import dev.drover.controller.transition.FencingEffects;
+import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
@@ -10,6 +11,7 @@ import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.state.NodeDraft;
 import dev.drover.state.StatusDraft;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,9 +43,17 @@ public final class PreviousLeaderFencing {
   }
 
   /** Records that the node is down. */
-  public static void markFenced(StatusDraft status, ClusterMessage.FencingResultMessage result) {
-    NodeDraft node = status.node(result.assignment().target());
+  public static void markFenced(
+      StatusDraft status, ClusterMessage.FencingResultMessage result, Instant now) {
+    String target = result.assignment().target();
+    ClusterState before = status.toState();
+    List<Claim> kept =
+        result.leavesPower(before.configuration())
+            ? IsolatedSigners.findClaims(before, target)
+            : List.of();
+    NodeDraft node = status.node(target);
     FencingEffects.markDown(node);
+    IsolatedSigners.keep(status, target, kept, now);
     node.set(NodeFlag.FENCED_START_ID, String.valueOf(result.targetStartId()));
   }
 

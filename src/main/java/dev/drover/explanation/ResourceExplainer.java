@@ -248,6 +248,8 @@ final class ResourceExplainer {
       new NextAttemptFinder(context).findFor(answer.reason()).forEach(advice::add);
     }
     Remedies.of(answer.reason()).forEach(advice::add);
+    UntiedAddress.findAdvice(main.baseName(), context.trace.state().configuration())
+        .ifPresent(advice::add);
     // A change may be a cleanup, which helps only after a repair.
     changes.stream()
         .flatMap(List::stream)

@@ -7,6 +7,7 @@ import dev.drover.fencing.FencingExecutor.FencingConfiguration;
 import dev.drover.fencing.FencingResult.Certainty;
 import dev.drover.fencing.device.TargetCheck;
 import dev.drover.fencing.device.TargetCheck.CheckResult;
+import dev.drover.model.fact.FenceAgentKind;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -55,7 +56,11 @@ final class FencingProcedure {
     if (!request.action().isFencing()) {
       return CompletableFuture.completedFuture(Certainty.SUCCEEDED);
     }
-    return allSucceed(FencingDevice.withoutObservers(usedDevices), attempts::cutsPower)
+    List<FencingDevice> used = FencingDevice.withoutObservers(usedDevices);
+    // A device for the storage takes nothing away from those that have cut the power.
+    List<FencingDevice> switches =
+        used.stream().filter(device -> device.kind() != FenceAgentKind.ISOLATION).toList();
+    return allSucceed(switches.isEmpty() ? used : switches, attempts::cutsPower)
         .thenApply(cutPower -> cutPower ? Certainty.SUCCEEDED : Certainty.ISOLATED);
   }
 

@@ -1,6 +1,8 @@
 package dev.drover.protocol;
 
 import dev.drover.model.StoredName;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.transport.peer.NodeList;
 import java.util.List;
 import java.util.Map;
@@ -49,13 +51,32 @@ public sealed interface ClusterMessage {
    * @param reason the device that fenced the node, or why fencing failed
    * @param targetStartId the id of the daemon start that fencing has completed, by which a later
    *     leader recognizes a result that it has already recorded; null if unknown
+   * @param isIsolated whether the node may still run although fencing has succeeded; null from a
+   *     member of release 0.7.0
    */
   record FencingResultMessage(
       @StoredName("job") FencingAssignment assignment,
       @StoredName("done") boolean succeeded,
       String reason,
-      @StoredName("boot") @Nullable String targetStartId)
-      implements ClusterMessage {}
+      @StoredName("boot") @Nullable String targetStartId,
+      @Nullable Boolean isIsolated)
+      implements ClusterMessage {
+    /** Creates the result of fencing that has failed. */
+    public static FencingResultMessage failed(FencingAssignment assignment, String reason) {
+      return new FencingResultMessage(assignment, false, reason, null, false);
+    }
+
+    /** Whether fencing has succeeded by devices that may have left the node its power. */
+    public boolean leavesPower(Configuration configuration) {
+      if (!succeeded || assignment.action().equals("on")) {
+        return false;
+      }
+      return isIsolated != null
+          ? isIsolated
+          : FencingTargetOptions.isolating(configuration).stream()
+              .anyMatch(device -> device.mayFence(assignment.target()));
+    }
+  }
 
   /**
    * From the leader to a node, in short intervals: grants or denies a watchdog lease. A node that

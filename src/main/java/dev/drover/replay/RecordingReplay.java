@@ -84,10 +84,7 @@ public final class RecordingReplay {
     String rejection = rejections.get(recording.ruleVersions());
     if (rejection == null) {
       try {
-        StoredRules rules = rulesOf(recording);
-        return rules.isBuiltIn()
-            ? BackgroundRules.loadBuiltIn()
-            : PlannerLoader.loadFromTexts(rules.entries(), RuleEngine::load);
+        return load(rulesOf(recording));
       } catch (IllegalArgumentException | InvalidRulesException rejected) {
         rejection = String.valueOf(rejected.getMessage()).lines().findFirst().orElse("");
         rejections.put(recording.ruleVersions(), rejection);
@@ -106,6 +103,18 @@ public final class RecordingReplay {
     StoredRules own =
         new StoredRules(
             ownVersion == null ? Map.of() : source.readRules(recording, ownVersion).files());
+    return adapt(own, builtInRules);
+  }
+
+  /** Compiles rules that {@link #adapt} has returned. */
+  public static RuleEngine load(StoredRules rules) {
+    return rules.isBuiltIn()
+        ? BackgroundRules.loadBuiltIn()
+        : PlannerLoader.loadFromTexts(rules.entries(), RuleEngine::load);
+  }
+
+  /** Returns rules that any release has stored in the names of this one. */
+  public static StoredRules adapt(StoredRules own, RuleFolder builtInRules) {
     StoredRules migrated = RuleMigration.migrate(own).rules();
     return migrated
         .policy()

@@ -1,5 +1,6 @@
 package dev.drover.scheduler;
 
+import dev.drover.model.fact.HasFileDefaults;
 import dev.drover.model.AgentId;
 import dev.drover.model.Score;
 import dev.drover.model.config.CheckConfig;
@@ -81,6 +82,9 @@ final class CheckFacts {
     all.facts.addAll(known);
     if (known.stream().noneMatch(Voters.class::isInstance)) {
       all.facts.add(StatedWitnesses.votersOf(state.configuration()));
+    }
+    if (state.configuration().fileDefaults() != null) {
+      all.facts.add(new HasFileDefaults());
     }
     all.addAgentsAndOperations();
     all.facts.addAll(UtilizationFacts.of(input, now, type -> true));

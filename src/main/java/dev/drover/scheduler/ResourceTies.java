@@ -18,14 +18,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Tells which primitives the groups and constraints connect, directly or through others. */
-final class ResourceTies {
+public final class ResourceTies {
   /** The primitives for which each resource, template and tag stands. */
   private final Map<String, List<String>> primitivesByName = new HashMap<>();
 
   private final Map<String, Set<String>> neighbours = new HashMap<>();
   private final Map<String, Set<String>> successors = new HashMap<>();
 
-  ResourceTies(Configuration configuration) {
+  public ResourceTies(Configuration configuration) {
     configuration
         .allResources()
         .forEach(each -> primitivesByName.put(each.id(), primitivesOf(each)));
@@ -40,12 +40,12 @@ final class ResourceTies {
   }
 
   /** Returns a primitive, and those that are meant to run on the same node. */
-  Set<String> runningWith(String primitive) {
+  public Set<String> runningWith(String primitive) {
     return reachableFrom(primitive, neighbours);
   }
 
   /** Returns a primitive, and those that start after it. */
-  Set<String> startingAfter(String primitive) {
+  public Set<String> startingAfter(String primitive) {
     return reachableFrom(primitive, successors);
   }
 

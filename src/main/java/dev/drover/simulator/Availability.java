@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It is down while no machine serves it, whatever the cluster believes. Once it was promoted, it
  * serves only in that role. It does not serve from the beginning of a stop or demotion, nor where
- * the {@link ServingConditions} are against it.
+ * the {@link ServingConditions} are against it, or one of its {@link NeededInstances} is dead.
  */
 public final class Availability {
   /** Lists how a primitive is at the end of a simulation. */
@@ -38,6 +38,8 @@ public final class Availability {
     /** It runs only on machines without a network. */
     UNREACHABLE,
     FAILING_CHECK,
+    /** It runs only where an instance that it needs does not serve. */
+    WITHOUT_INSTANCE,
     /** Its stop has failed, so nobody knows how much of it still runs. */
     HALF_STOPPED
   }
@@ -49,6 +51,7 @@ public final class Availability {
   private State state = State.NEVER_RAN;
   private boolean wasPromoted;
   private Set<String> servingNodes = Set.of();
+  private List<String> neededInstances = List.of();
   private Instant lastStart = Instant.MIN;
   private Instant now = Instant.MIN;
   private @Nullable Instant downSince;
@@ -82,6 +85,7 @@ public final class Availability {
 
   private void observeStep(StepReport step) {
     actions.addAll(step.performedActions());
+    neededInstances = NeededInstances.of(primitive, step.configuration());
     Deque<AppliedEvent> events = new ArrayDeque<>(step.appliedEvents());
     Map<String, Map<String, Role>> running = step.servicesBefore();
     observe(step, step.startTime(), running);
@@ -128,6 +132,11 @@ public final class Availability {
             place ->
                 conditions.failsCheck(
                     primitive, place.getKey(), place.getValue(), step.configuration(), time));
+    boolean isHealthy = !roles.isEmpty();
+    roles.keySet().removeIf(node -> lacksInstance(node, step, time, running));
+    if (isHealthy && roles.isEmpty() && state == State.NEVER_RAN) {
+      return;
+    }
     if (!servingNodes.containsAll(roles.keySet())) {
       endOutage(time);
     } else if (roles.isEmpty() && downSince == null) {
@@ -136,7 +145,17 @@ public final class Availability {
           isSilenced(step, time) ? DetectionDelay.of(step.configuration(), time) : Duration.ZERO;
     }
     servingNodes = roles.keySet();
-    state = judge(hasRole, isReachable);
+    state = isHealthy && roles.isEmpty() ? State.WITHOUT_INSTANCE : judge(hasRole, isReachable);
+  }
+
+  private boolean lacksInstance(
+      String node, StepReport step, Instant time, Map<String, Map<String, Role>> running) {
+    return neededInstances.stream()
+        .anyMatch(
+            needed ->
+                !SimulatedMachines.rolesByMachine(running, needed).containsKey(node)
+                    || conditions.failsCheck(
+                        needed, node, Role.STARTED, step.configuration(), time));
   }
 
   private State judge(boolean hasRole, boolean isReachable) {

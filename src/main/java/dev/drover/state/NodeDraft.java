@@ -142,6 +142,7 @@ public final class NodeDraft implements NodeFlags {
   public void markOnline() {
     node = node.withMembership(ReportedMembership.ONLINE);
     remove(NodeFlag.CONFIGURED_AT_SHUTDOWN);
+    remove(NodeFlag.ONLY_ISOLATED);
   }
 
   /** Records that the connection of a remote or guest node has started, if it has a session. */
@@ -505,5 +506,6 @@ public final class NodeDraft implements NodeFlags {
     attributes.clear();
     privateAttributes.clear();
     remove(NodeFlag.LEFT_RUNNING);
+    remove(NodeFlag.ONLY_ISOLATED);
   }
 }

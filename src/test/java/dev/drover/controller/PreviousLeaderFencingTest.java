@@ -8,6 +8,7 @@ import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.FencingAssignment;
 import dev.drover.protocol.LeaderToken;
 import dev.drover.protocol.NodeReport;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -35,16 +36,18 @@ class PreviousLeaderFencingTest {
   private boolean isUnrecorded(boolean succeeded, @Nullable String startId) {
     return PreviousLeaderFencing.isUnrecorded(
         successor.controller.state(),
-        new ClusterMessage.FencingResultMessage(ASSIGNMENT, succeeded, "by fence-pcmk1", startId));
+        new ClusterMessage.FencingResultMessage(
+            ASSIGNMENT, succeeded, "by fence-pcmk1", startId, null));
   }
 
   @Test
   void nodeFencedForPreviousLeaderIsNotFencedAgain() {
     assertTrue(isUnrecorded(true, "pcmk1-1"));
     ClusterMessage.FencingResultMessage result =
-        new ClusterMessage.FencingResultMessage(ASSIGNMENT, true, "by fence-pcmk1", "pcmk1-1");
+        new ClusterMessage.FencingResultMessage(
+            ASSIGNMENT, true, "by fence-pcmk1", "pcmk1-1", null);
     successor.controller.changeStatus(
-        status -> PreviousLeaderFencing.markFenced(status, result),
+        status -> PreviousLeaderFencing.markFenced(status, result, Instant.EPOCH),
         PreviousLeaderFencing.eventText("pcmk2", result),
         ControllerFixture.NOW);
     successor.controller.start(ControllerFixture.NOW);

@@ -168,7 +168,11 @@ class InvalidMessagesTest {
       case WORKER_REPORTS_FENCING ->
           sendAsWorker(
               new ClusterMessage.FencingResultMessage(
-                  new FencingAssignment(LATER_TERM, 1, "a", "off", 0, 0, 0, null), true, "", null));
+                  new FencingAssignment(LATER_TERM, 1, "a", "off", 0, 0, 0, null),
+                  true,
+                  "",
+                  null,
+                  null));
       case WORKER_SENDS_FENCED_NOTICE -> sendAsWorker(new ClusterMessage.FencedNotice(LATER_TERM));
       case WORKER_GRANTS_LEASE ->
           sendAsWorker(new ClusterMessage.LeaseGrant(LATER_TERM, 1, 0, false));

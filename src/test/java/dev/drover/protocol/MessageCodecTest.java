@@ -88,7 +88,7 @@ class MessageCodecTest {
         new ClusterMessage.OperationResultMessage(reloads),
         new ClusterMessage.ResultsCommitted(9),
         new ClusterMessage.FencingAssignmentMessage(fencing),
-        new ClusterMessage.FencingResultMessage(fencing, false, "no device", null),
+        new ClusterMessage.FencingResultMessage(fencing, false, "no device", null, null),
         new ClusterMessage.ShutdownRequest("quay"),
         new ClusterMessage.ShutdownConfirmation("quay", true),
         new ClusterMessage.LogStatus(

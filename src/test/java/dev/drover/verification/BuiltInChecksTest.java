@@ -1,5 +1,6 @@
 package dev.drover.verification;
 
+import dev.drover.verification.SuggestionFollower.Change;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -13,6 +14,7 @@ import dev.drover.model.fact.MissingAgent;
 import dev.drover.model.fact.MissingSecretFile;
 import dev.drover.model.fact.ParameterMistake;
 import dev.drover.model.fact.ReportedUnit;
+import dev.drover.model.fact.SiteNodeTimeout;
 import dev.drover.model.fact.StartedByOtherUnit;
 import dev.drover.model.fact.StartsAtBoot;
 import dev.drover.model.fact.Voters;
@@ -82,7 +84,7 @@ class BuiltInChecksTest {
   private static final String IMPORTANT_DB = "promotable: true => promotable: true, priority: 10";
   private static final String ROLE_COMMANDS =
       "resource: {clone: signers, options: {promotable: true}, of: {primitive: signer, agent: \"systemd:s\", roles: {promote: p, demote: d, query: q}}}";
-  private static final String NO_EXPIRY = ", failure-timeout: 2h => ";
+  private static final String NO_EXPIRY = ", failure-timeout: 2h => , x-drover-retry-after: 0";
   private static final String NODE_CHECK = "checks: {uplink: {command: \"true\"}}";
   private static final String RED_BANS = "option: node-health-strategy: migrate-on-red";
   private static final String PROGRESSIVE = "option: node-health-strategy: progressive";
@@ -295,6 +297,10 @@ class BuiltInChecksTest {
               .butNot(NO_DELAY),
           reports("fixed-fencing-delay", "b", NO_DELAY, "\"b:2\" => \"b:2\", delay: 10")
               .unless(WITH_WITNESS),
+          reports("node-timeout-unstated", "", new SiteNodeTimeout(20_000)).fixed(),
+          reports("no-stickiness", "site", "resource-stickiness: 100 => resource-stickiness: 0").butNot("resource-stickiness: 100,  => "),
+          reports("no-migration-threshold", "db-clone", ", migration-threshold: 5 => ", Change.CIB).butNot(", migration-threshold: 5 => "),
+          reports("no-nodes", "", Change.NO_NODES).butNot(),
           reports("no-reach", "", PAIR, new WithoutReach("a"))
               .butNot(PAIR)
               .butNot(WITH_WITNESS, new WithoutReach("a")),
@@ -431,7 +437,7 @@ class BuiltInChecksTest {
               .fixed()
               .unless("migration-threshold: 5 => migration-threshold: INFINITY")
               .unless("migration-threshold: 5 => migration-threshold: 0"),
-          reports("failures-never-expire", "site", ofWeb("failure-timeout: 0"))
+          reports("failures-never-expire", "site", ofWeb("failure-timeout: 0, x-drover-retry-after: 0"))
               .fixed()
               .unless("monitor: 30s => monitor: {interval: 30s, on-fail: ignore}"),
           reports("failures-never-expire", "db-clone", NO_EXPIRY).fixed(),
@@ -548,10 +554,10 @@ class BuiltInChecksTest {
               .unless("{colocate: p, with: web, score: -INFINITY}")
               .unless("{locate: g, on: a, score: 1}", "{locate: site, on: a, score: 1}")
               .unless(THIRD_NODE),
-          reports("no-stickiness", "site", "resource-stickiness: 100,  => ")
+          reports("no-stickiness", "site", "resource-stickiness: 100,  => ", Change.CIB)
               .fixed()
               .unless(ofWeb("resource-stickiness: 1")),
-          reports("order-action-omitted", "site", "start site => site")
+          reports("order-action-omitted", "site", "start site => site", Change.CIB)
               .unless("promote db-clone => start db-clone")
               .unless("promote db-clone => db-clone"),
           reports("order-action-omitted", "off-b", "{order: [stop off-a, off-b]}")
@@ -615,9 +621,9 @@ class BuiltInChecksTest {
                   PROXY,
                   "{colocate: site, with: proxy, score: INFINITY}")
               .butNot(PROXY, "{colocate: site, with: proxy, score: 10}"),
-          reports("no-migration-threshold", "db-clone", ", migration-threshold: 5 => ")
+          reports("no-migration-threshold", "db-clone", ", migration-threshold: 5 => ", Change.CIB)
               .unless("10s, role: Promoted => 10s, role: Promoted, on-fail: demote"),
-          reports("no-migration-threshold", "site", ", migration-threshold: 5 => ")
+          reports("no-migration-threshold", "site", ", migration-threshold: 5 => ", Change.CIB)
               .fixed()
               .unless(ofWeb("migration-threshold: 1")),
           reports(
@@ -673,7 +679,7 @@ class BuiltInChecksTest {
               .unless(THIRD_NODE),
           reports("no-monitor", "web", "monitor: 30s => monitor: {interval: 10s, enabled: false}")
               .fixed(),
-          reports("no-monitor", "db", "role: Unpromoted => role: Stopped").fixed(),
+          reports("no-monitor", "db", "role: Unpromoted => role: Stopped", Change.CIB).fixed(),
           reports("no-monitor", "db", "role: Unpromoted => role: Started")
               .fixed()
               .unless(", role: Started => "),
@@ -685,7 +691,7 @@ class BuiltInChecksTest {
                   "p",
                   "resource: {clone: c, options: {promotable: true}, of: {group: g, members: [{primitive: p, agent: \"ocf:test:p\", operations: {monitor: {interval: 5s, role: Started}}}]}}")
               .unless("role: Started => role: Unpromoted"),
-          reports("no-promoted-monitor", "db", "10s, role: Promoted => 10s, role: Stopped").fixed(),
+          reports("no-promoted-monitor", "db", "10s, role: Promoted => 10s, role: Stopped", Change.CIB).fixed(),
           reports("stop-timeout-too-short", "ip", new AdvisedTimeout("ip", "stop", 60_000))
               .fixed()
               .unless("defaults: => defaults:\n  operation: {timeout: 1min}"),

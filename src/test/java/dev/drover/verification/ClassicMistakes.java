@@ -236,6 +236,8 @@ final class ClassicMistakes {
         reports("address-not-colocated", "vip", VIP, APP, "{order: [vip, app]}")
             .fixed()
             .unless("{colocate: vip, with: site, score: INFINITY}"),
+        reports("address-not-colocated", "vip", VIP, "{order: [promote db-clone, start vip]}")
+            .fixed(),
         reports("parameter-invalid", "off-a", requiring("second"), ofA("wait: 5s")).fixed(),
         reports("parameter-invalid", "off-a", requiring("select", "5", "long"), ofA("wait: lng"))
             .unless("lng => LONG"));

@@ -1,5 +1,6 @@
 package dev.drover.verification;
 
+import dev.drover.simulator.scenario.InitialStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.change.ObservationCollector;
@@ -44,6 +45,13 @@ final class SuggestionFollower {
 
   private static final Pattern PLACEHOLDER = Pattern.compile(String.join("|", CHOICES.keySet()));
 
+  /** What only a CIB can have. */
+  enum Change {
+    /** Pacemaker's defaults. */
+    CIB,
+    NO_NODES
+  }
+
   private final Path file;
   private final Set<String> followedRules = ConcurrentHashMap.newKeySet();
 
@@ -54,11 +62,17 @@ final class SuggestionFollower {
   /** Verifies a file. Metadata among the reports count for the agent of {@code off-a}. */
   static List<Finding> verify(String text, List<Object> reported) throws InputException {
     ClusterState state = ClusterFileReader.read(text, "c.yaml");
+    if (reported.contains(Change.CIB)) {
+      state = new ClusterState(state.configuration().withFileDefaults(null), state.status());
+    }
+    if (reported.contains(Change.NO_NODES)) {
+      state = InitialStatus.unseen(new ClusterState(state.configuration().withNodes(List.of()), state.status()));
+    }
     ObservationCollector collector = new ObservationCollector(state.configuration());
     for (Object report : reported) {
       if (report instanceof AgentMetadata metadata) {
         collector.addMetadata("stonith:fence_apc", metadata);
-      } else {
+      } else if (!(report instanceof Change)) {
         collector.addFact(report);
       }
     }

@@ -54,6 +54,15 @@ final class SafetyGateProblems {
                     .formatted(node.name()),
                 RemedyKind.RECONNECT_OR_CONFIRM.of(node.name())));
       }
+      if (node.has(NodeFlag.ONLY_ISOLATED) && node.hasLeftWithRunningResources()) {
+        problems.add(
+            ClusterProblem.error(
+                ProblemId.NODE_UNFENCED,
+                node.name(),
+                "fencing has cut %s off from its storage or a network, but not its power: its signer may still sign, so that starts nowhere else"
+                    .formatted(node.name()),
+                RemedyKind.RETURN_OR_CONFIRM.of(node.name())));
+      }
       if (node.has(NodeFlag.SPLIT_INDEX) && !node.belongsToCluster()) {
         problems.add(
             ClusterProblem.warning(

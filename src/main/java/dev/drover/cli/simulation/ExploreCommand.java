@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
     name = "explore",
     description = {
       "Try every sequence of faults, and report what each does to each service.",
-      "The faults are simulated, also during transitions: lost and returning nodes, network splits, failing and hanging operations, and failing fencing. Each violation of a safety check or an invariant is written as a scenario, and gives the exit code 1. A search that reaches a limit without a violation reports INCOMPLETE, and gives the exit code 0 unless you add --strict. The report ends with the services that stay down and the longest outage, which fail only with --max-downtime.",
+      "The faults are simulated, also during transitions: lost and returning nodes, network splits, failing and hanging operations, and failing fencing. Each violation of a safety check or an invariant is written as a scenario. The report ends with the services that stay down, and the longest outage. The exit code is 1 after a violation, if a service avoidably stays down, or if the search is INCOMPLETE.",
       "Without a file, the command reads the state and the rules of the running cluster, and changes nothing."
     },
     sortOptions = false,
@@ -105,14 +105,15 @@ public final class ExploreCommand implements Callable<Integer>, Watchable {
       description = "The number of threads (default: one for each processor).")
   private int threads = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
 
-  @Option(names = "--strict", description = "Exit with 1 also if the search is incomplete.")
+  @SuppressWarnings("UnusedVariable") // it states the default
+  @Option(names = "--strict", description = "Exit with 1 if the search is incomplete (default).")
   private boolean isStrict;
 
   @Option(
       names = "--max-downtime",
       paramLabel = "TIME",
       description =
-          "Exit with 1 if a fault in the table keeps a service down for longer, or for good. Outages that no setting could avoid, as on a halted chain, are listed but do not count.")
+          "Exit with 1 if a fault in the table keeps a service down for longer. Outages that no setting could avoid, as on a halted chain, are listed but do not count.")
   private @Nullable String maxDowntime;
 
   @Mixin private SiteOption site = new SiteOption();
@@ -173,9 +174,7 @@ public final class ExploreCommand implements Callable<Integer>, Watchable {
               .withMaxDowntime(downtimeLimit);
     }
     print(new FindingFiles(outputFolder, cluster, rulesFolder, err).save(exploration));
-    boolean isEnough = !isStrict || exploration.coverage().isComplete();
-    return ExitCode.ofCheck(
-        exploration.findings().isEmpty() && isEnough && !exploration.outages().exceedsLimit());
+    return ExitCode.ofCheck(exploration.result() == Exploration.Result.PASSED);
   }
 
   private @Nullable Duration readMaxDowntime() {

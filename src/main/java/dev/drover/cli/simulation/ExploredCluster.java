@@ -1,13 +1,9 @@
 package dev.drover.cli.simulation;
 
-import dev.drover.change.ConfigurationTextReader;
-import dev.drover.change.FailedCommandException;
 import dev.drover.change.ObservationCollector;
-import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SiteOption;
-import dev.drover.client.CommandClient.CommandSession;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.rules.DecisionTimeLimit;
@@ -29,9 +25,6 @@ import dev.drover.model.fact.FenceAgentKind;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationRecord;
-import dev.drover.protocol.ClusterMessage.CommandResponse;
-import dev.drover.protocol.OperatorRequest.ShowState;
-import dev.drover.recording.RecordingFormat;
 import dev.drover.recording.RecordingMask;
 import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.RuleFolder;
@@ -45,8 +38,6 @@ import dev.drover.simulator.reader.FeatureReader;
 import dev.drover.simulator.reader.InvariantsFile;
 import dev.drover.simulator.reader.ScenarioReader;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
-import dev.drover.state.ClusterStateMachine;
-import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -124,25 +115,14 @@ record ExploredCluster(
   /** Reads the state of the running cluster, and its rules unless others are given. */
   static ExploredCluster readLive(SiteOption site, @Nullable Path rulesFolder, PrintWriter err)
       throws IOException, InputException {
-    ClusterStateSnapshot snapshot;
-    ClusterState state;
-    try (CommandSession session = site.createSender().openSession()) {
-      snapshot = readSnapshot(session);
-      ClusterStateMachine replicated = new ClusterStateMachine(ConfigurationTextReader::read);
-      replicated.restore(snapshot);
-      state =
-          RecordingMask.apply(
-              replicated.state(),
-              Instant.now(),
-              ShownConfiguration.findPrivateParameters(
-                  session::send, replicated.state().configuration()));
-    }
-    SiteConfiguration operator = site.readOperatorSite();
+    RunningCluster running = RunningCluster.read(site);
+    ClusterState state = running.state();
+    SiteConfiguration operator = running.site();
     TransitionPlanner planner =
         rulesFolder != null
             ? planner(SchedulerLoader.loadInBackground(rulesFolder, err).get())
-            : plannerOfCluster(snapshot.rules(), operator.timeouts().restart(), err);
-    StoredRules stored = RuleMigration.migrate(new StoredRules(snapshot.rules())).rules();
+            : plannerOfCluster(running.rules(), operator.timeouts().restart(), err);
+    StoredRules stored = RuleMigration.migrate(new StoredRules(running.rules())).rules();
     // The clock of this machine may be behind those of the members.
     Instant now =
         Collections.max(
@@ -155,15 +135,6 @@ record ExploredCluster(
             new Unsaved(state, rulesFolder == null ? stored.withoutStamp().toFiles() : Map.of()))
         .withVotersOf(operator)
         .withAttributesOf(stored.ruleFiles());
-  }
-
-  private static ClusterStateSnapshot readSnapshot(CommandSession session)
-      throws IOException, InputException {
-    CommandResponse response = session.send(new ShowState());
-    return RecordingFormat.decodeBase64(
-        FailedCommandException.requireSuccess(response).text(),
-        "the state",
-        ClusterStateSnapshot.class);
   }
 
   private ExploredCluster withVotersOf(SiteConfiguration site) {

@@ -149,6 +149,12 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
   private @Nullable String at;
 
   @Option(
+      names = "--live",
+      description =
+          "Decide about the running cluster, as this release would with its configuration, rules and present state. Nothing is changed.")
+  private boolean isLive;
+
+  @Option(
       names = "--save-scenario",
       paramLabel = "FILE",
       description = "Save a recorded decision as a scenario, instead of printing it.")
@@ -276,6 +282,9 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
     if (outputFormat == SimulationFormat.HTML) {
       rejectOptions("--output-as=html", Set.of("--run"));
     }
+    if (isLive) {
+      return simulateRunningCluster();
+    }
     if (at != null || paths.stream().anyMatch(RecordingFolder::isRecording)) {
       return replay();
     }
@@ -298,6 +307,31 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
         throw archives.withArchiveNames(invalid);
       }
     }
+  }
+
+  private int simulateRunningCluster() throws IOException, InputException {
+    if (!paths.isEmpty()) {
+      throw new UsageException(
+          "found `%s` with `--live`, expected no file".formatted(paths.get(0)));
+    }
+    rejectOptions(
+        "--live",
+        Set.of(
+            "--at",
+            "--save-scenario",
+            "--profile",
+            "--output-dir",
+            "--scenario",
+            "--timeline",
+            "--show-startup"));
+    RunningCluster cluster = RunningCluster.readUpgraded(site);
+    Scheduler scheduler = observed.observe(cluster.loadScheduler(rulesFolder));
+    SimulationRunner.Result result = createRunner(() -> scheduler).simulate(cluster);
+    print(result, UnaryOperator.identity());
+    saveOptions.save(
+        result,
+        state -> scheduler.withDigests(state, SimulationRunner.decisionTime(state, fixedTime)));
+    return ExitCode.OK.number();
   }
 
   /** Replays a recorded decision, or saves it as a scenario. */

@@ -213,6 +213,19 @@ final class SimulationRunner {
             result.clusterWarnings);
   }
 
+  /** Decides about the present state of a running cluster. */
+  Result simulate(RunningCluster cluster) throws InputException {
+    ClusterState state =
+        injectionOptions.allOnline() ? InitialStatus.allOnline(cluster.state()) : cluster.state();
+    return simulateState(
+        cluster.site().cluster(),
+        state,
+        scheduler(),
+        fixedTime == null ? Instant.now() : fixedTime.instant(),
+        new PageSource(withRules(List.of()), StatePositionFinder.NONE),
+        List.of());
+  }
+
   private Result simulateCluster(
       Path file, SimulationInput.ClusterInput input, List<String> warnings)
       throws IOException, InputException {

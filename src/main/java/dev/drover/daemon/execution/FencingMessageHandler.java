@@ -108,7 +108,7 @@ public final class FencingMessageHandler {
   }
 
   private void fence(
-      FencingAssignment assignment, String by, BiConsumer<Boolean, String> whenEnded) {
+      FencingAssignment assignment, String by, BiConsumer<Certainty, String> whenEnded) {
     String subject = EventLine.subject(assignment);
     String decision = assignment.token().logText();
     context.logger().log("%s starts here, for %s %s".formatted(subject, by, decision));
@@ -132,7 +132,7 @@ public final class FencingMessageHandler {
                             .logger()
                             .warn("%s failed here (%s) %s".formatted(subject, reason, decision));
                       }
-                      whenEnded.accept(hasSucceeded, reason);
+                      whenEnded.accept(certainty, reason);
                     }));
   }
 
@@ -169,10 +169,10 @@ public final class FencingMessageHandler {
       /**
        * Fences a node.
        *
-       * @param whenEnded called once on the event loop, with success and reason
+       * @param whenEnded called once on the event loop, with the result and its reason
        */
       void startFencing(
-          FencingAssignment assignment, String leader, BiConsumer<Boolean, String> whenEnded);
+          FencingAssignment assignment, String leader, BiConsumer<Certainty, String> whenEnded);
     }
 
     private final Predicate<LeaderToken> isCurrentLeader;
@@ -232,18 +232,23 @@ public final class FencingMessageHandler {
       } else if (!isCurrentLeader.test(assignment.token())) {
         send.accept(
             leader,
-            new ClusterMessage.FencingResultMessage(
-                assignment, false, "the assignment is outdated", null));
+            ClusterMessage.FencingResultMessage.failed(assignment, "the assignment is outdated"));
       } else if (running.put(assignment, leader) == null) {
         String targetStartId =
             assignment.action().equals("on") ? null : latestStartId.apply(assignment.target());
         fencingStarter.startFencing(
             assignment,
             leader,
-            (succeeded, reason) ->
+            (certainty, reason) ->
                 fencingFinished(
-                    new ClusterMessage.FencingResultMessage(
-                        assignment, succeeded, reason, succeeded ? targetStartId : null)));
+                    certainty == Certainty.FAILED
+                        ? ClusterMessage.FencingResultMessage.failed(assignment, reason)
+                        : new ClusterMessage.FencingResultMessage(
+                            assignment,
+                            true,
+                            reason,
+                            targetStartId,
+                            certainty == Certainty.ISOLATED)));
       }
     }
 
@@ -253,8 +258,8 @@ public final class FencingMessageHandler {
         send.accept(leader, results.get(assignment));
       } else if (running.putIfAbsent(assignment, leader) == null) {
         fencingFinished(
-            new ClusterMessage.FencingResultMessage(
-                assignment, false, "the leader no longer requests it", null));
+            ClusterMessage.FencingResultMessage.failed(
+                assignment, "the leader no longer requests it"));
       }
     }
 

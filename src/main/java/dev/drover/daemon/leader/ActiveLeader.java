@@ -132,6 +132,9 @@ public final class ActiveLeader
   /** The fencings that wait for their commit, and are still wanted. */
   private final Set<FencingAssignment> unsentFencings = new HashSet<>();
 
+  /** The fencings that have succeeded without cutting the power, until the controller knows. */
+  private final Set<FencingAssignment> isolations = new HashSet<>();
+
   private Map<String, String> knownFaults = Map.of();
   private boolean isClosed;
   private boolean isStarted;
@@ -676,7 +679,15 @@ public final class ActiveLeader
   }
 
   /** Handles the result of the fencing devices. */
-  void fencingEnded(FencingAssignment assignment, boolean succeeded, String reason) {
+  void devicesEnded(ClusterMessage.FencingResultMessage result) {
+    FencingAssignment assignment = result.assignment();
+    if (fencingStartTimes.containsKey(assignment) && result.leavesPower(state().configuration())) {
+      isolations.add(assignment);
+    }
+    fencingEnded(assignment, result.succeeded(), result.reason());
+  }
+
+  private void fencingEnded(FencingAssignment assignment, boolean succeeded, String reason) {
     fencingDispatcher.remove(assignment);
     watchdogFencing.devicesEnded(assignment, succeeded, reason);
   }
@@ -694,7 +705,11 @@ public final class ActiveLeader
             RequestedFencing.operator(state(), assignment.target()).orElse(dependencies.node()),
             reason,
             now.toEpochMilli()));
-    clusterController.fencingFinished(assignment, succeeded, reason, now);
+    if (isolations.remove(assignment)) {
+      clusterController.nodeIsolated(assignment, reason, now);
+    } else {
+      clusterController.fencingFinished(assignment, succeeded, reason, now);
+    }
     Duration delay =
         succeeded ? FENCED_NODE_CHECK_DELAY : clusterController.fencingRetryDelay(assignment);
     schedule(delay, then -> checkAfterFencing(assignment, succeeded));
@@ -714,7 +729,7 @@ public final class ActiveLeader
           recordFencing(PreviousLeaderFencing.toFencingRecord(requester, earlier, now));
           clusterController.nodeConfirmedOff(
               assignment.target(),
-              status -> PreviousLeaderFencing.markFenced(status, earlier),
+              status -> PreviousLeaderFencing.markFenced(status, earlier, now),
               new EventLine(
                   PreviousLeaderFencing.eventText(by, earlier), false, assignment.token()),
               false,

@@ -57,7 +57,7 @@ public final class LeaderMessageHandler {
   private static void fencingEnded(
       ActiveLeader leader, String from, ClusterMessage.FencingResultMessage message) {
     if (message.assignment().token().isSameTerm(leader.token())) {
-      leader.fencingEnded(message.assignment(), message.succeeded(), message.reason());
+      leader.devicesEnded(message);
     }
     // A leader that restarted in the same term does not know the fencing that it requested before.
     leader.fencedForPreviousLeader(from, message);

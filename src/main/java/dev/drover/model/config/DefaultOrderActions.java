@@ -1,5 +1,7 @@
 package dev.drover.model.config;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.task.Task;
 import java.util.List;
@@ -42,21 +44,18 @@ public final class DefaultOrderActions {
     return configuration.orders().stream().anyMatch(order -> dependsOnFormat(order, configuration));
   }
 
+  /** With a tag or template, the second action is a start in both formats. */
   private static boolean dependsOnFormat(OrderConstraint order, Configuration configuration) {
-    String then = order.then();
-    return then != null
-        && order.thenAction() == null
+    return order.thenAction() == null
         && (Task.PROMOTE.matches(order.firstAction()) || Task.DEMOTE.matches(order.firstAction()))
-        && !canBePromoted(then, configuration);
+        && findOutermost(order.first(), configuration).isPresent()
+        && findOutermost(order.then(), configuration).filter(then -> !isPromotable(then, configuration)).isPresent();
   }
 
-  private static boolean canBePromoted(String name, Configuration configuration) {
-    List<String> names = configuration.tags().getOrDefault(name, List.of(name));
+  private static Optional<ResourceConfig> findOutermost(@Nullable String name, Configuration configuration) {
     return configuration.resources().stream()
-        .filter(outermost -> isPromotable(outermost, configuration))
-        .flatMap(ResourceConfig::selfAndDescendants)
-        .flatMap(part -> Stream.concat(Stream.of(part.id()), Stream.ofNullable(part.template())))
-        .anyMatch(names::contains);
+        .filter(outermost -> outermost.selfAndDescendants().anyMatch(part -> part.id().equals(name)))
+        .findFirst();
   }
 
   private static boolean isPromotable(ResourceConfig outermost, Configuration configuration) {

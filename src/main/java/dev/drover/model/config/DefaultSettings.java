@@ -54,6 +54,8 @@ public final class DefaultSettings {
     for (ResourceConfig resource : configuration.resources()) {
       if (isService(resource)) {
         settings.add(resource, general, optionsOf(resource, general, followed));
+      } else if (resource.kind() == ResourceKind.PRIMITIVE) {
+        settings.options.put(resource.id(), Map.of(STICKINESS, "1"));
       }
     }
     return settings;

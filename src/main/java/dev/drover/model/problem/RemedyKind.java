@@ -112,6 +112,9 @@ public enum RemedyKind {
       "check first that the data on the other nodes is current, because a ban may protect it; then `drover resource clear` removes the bans of a move, and `drover constraint delete` others",
       ""),
   COLOCATE_WITH_PROMOTED("", "drover constraint colocation add %1$s with Promoted %2$s"),
+  TIE_TO_PROMOTED(
+      "nothing ties %1$s to the promoted instance of %2$s, so colocate them",
+      "drover constraint colocation add %1$s with Promoted %2$s"),
   CONFIGURE_WATCHDOG("set watchdog in its site file", ""),
   LIMIT_FAILURES("", "drover resource meta %1$s migration-threshold=3 failure-timeout=%2$s"),
   PREFER_HEALTHY_NODES(

@@ -72,6 +72,9 @@ public record NodeFlag<T>(
    */
   public static final NodeFlag<Boolean> LEFT_RUNNING = mark("left-running");
 
+  /** The flag of a fenced node that may still have its power, and was running a signer. */
+  public static final NodeFlag<Boolean> ONLY_ISOLATED = mark("only-isolated");
+
   /**
    * The flag with the names of the resources that the cluster leaves alone on this node, without
    * instance number; {@code *} for all.

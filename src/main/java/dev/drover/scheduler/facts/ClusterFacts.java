@@ -17,6 +17,7 @@ import dev.drover.model.fact.Node;
 import dev.drover.model.fact.NodeAttribute;
 import dev.drover.model.fact.NodeMembership;
 import dev.drover.model.fact.NotifiedOfMaintenance;
+import dev.drover.model.fact.OnlyIsolated;
 import dev.drover.model.fact.PacemakerOnNode;
 import dev.drover.model.fact.ProbesRequested;
 import dev.drover.model.fact.Quorum;
@@ -90,6 +91,9 @@ final class ClusterFacts {
       if (report != null
           && (report.hasLeftWithRunningResources() || state.awaitsLostMember(report))) {
         facts.add(new LeftWithRunningServices(node.id()));
+        if (report.has(NodeFlag.ONLY_ISOLATED)) {
+          facts.add(new OnlyIsolated(node.id()));
+        }
       }
       SessionState session =
           report == null || node.kind() == NodeKind.MEMBER ? null : sessionOf(report);

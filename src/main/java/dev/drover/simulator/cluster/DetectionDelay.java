@@ -1,7 +1,10 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.model.DurationFormat;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ConfigurationSettings;
+import dev.drover.model.config.SettingSet;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
 import dev.drover.simulator.scenario.ScenarioEvent;
@@ -9,6 +12,8 @@ import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Tells how much later than the simulator a real cluster notices a lost node. */
 public final class DetectionDelay {
@@ -22,6 +27,25 @@ public final class DetectionDelay {
     return Duration.ofMillis(
         Math.min(
             DurationParser.parseMillisOrZero(text), SiteConfiguration.Timeouts.MAX.toMillis()));
+  }
+
+  /** Returns a configuration that states the node timeout of the site files, unless it has one. */
+  public static Configuration state(Configuration configuration, Duration ofSite, Instant time) {
+    if (ofSite.isZero() || !of(configuration, time).isZero()) {
+      return configuration;
+    }
+    SettingSet timeout =
+        SettingSet.unconditional(
+            "site", Map.of(Configuration.NODE_TIMEOUT, DurationFormat.format(ofSite)));
+    return ConfigurationSettings.replaceSets(
+        configuration,
+        (section, owner, sets) ->
+            section == ConfigurationSettings.Section.CLUSTER_OPTIONS
+                ? Stream.concat(
+                        SettingSet.without(sets, Configuration.NODE_TIMEOUT::equals).stream(),
+                        Stream.of(timeout))
+                    .toList()
+                : sets);
   }
 
   /** Whether an event makes a node silent. */

@@ -8,14 +8,18 @@ import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
 import dev.drover.fencing.FencingRequest;
 import dev.drover.fencing.FencingResult;
+import dev.drover.model.Role;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.model.fact.ExecutionLimitKind;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.status.InstanceName;
 import dev.drover.protocol.FencingAssignment;
 import dev.drover.simulator.fencing.SimulatedDevices;
+import dev.drover.simulator.fencing.StorageUsers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -37,7 +41,7 @@ final class FencingSimulator {
     SUCCEEDED,
     /** Only the last level has succeeded, which is the watchdog. */
     BY_WATCHDOG_LEVEL,
-    /** A device has cut the node off from its storage, but a real node would keep its power. */
+    /** A device has cut the node off from its storage, and left it its power. */
     ISOLATED,
     FAILED,
     TIMED_OUT;
@@ -140,10 +144,7 @@ final class FencingSimulator {
 
   private Ending endingOf(FencingResult result) {
     if (result.hasSucceeded()) {
-      boolean isolates =
-          FencingTargetOptions.isolating(partition.state().configuration()).stream()
-              .anyMatch(device -> result.devices().contains(device.id()));
-      return isolates ? Ending.ISOLATED : Ending.SUCCEEDED;
+      return leavesPower(result.devices()) ? Ending.ISOLATED : Ending.SUCCEEDED;
     }
     Set<SimulatedDevices.Health> failed =
         result.attempts().stream()
@@ -151,6 +152,17 @@ final class FencingSimulator {
             .map(attempt -> world.faults().healthOf(attempt.device()))
             .collect(Collectors.toSet());
     return failed.equals(Set.of(SimulatedDevices.Health.HANGS)) ? Ending.TIMED_OUT : Ending.FAILED;
+  }
+
+  /** Whether all devices that have switched something are known to leave a node its power. */
+  private boolean leavesPower(List<String> used) {
+    Configuration configuration = partition.state().configuration();
+    List<FencingTargetOptions> switching =
+        FencingTargetOptions.allOf(configuration).stream()
+            .filter(device -> used.contains(device.id()) && !device.kind().onlyObserves())
+            .toList();
+    return !switching.isEmpty()
+        && FencingTargetOptions.isolating(configuration).containsAll(switching);
   }
 
   /** Lets the watchdogs reset the members that get no lease, because they have no majority. */
@@ -209,17 +221,22 @@ final class FencingSimulator {
             started.action(), !succeeded, succeeded ? 0 : 1, ending == Ending.TIMED_OUT),
         machines.clock());
     if (succeeded && !FencingEffects.isUnfencing(started.action())) {
-      powerOff(assignment.target(), decisionOf(started));
       if (ending == Ending.ISOLATED) {
+        isolate(assignment.target());
         world.pair().memberIsIsolated(assignment.target());
       } else {
+        powerOff(assignment.target(), decisionOf(started));
         world.pair().memberIsOff(partition, assignment.target());
       }
     }
     if (ending == Ending.BY_WATCHDOG_LEVEL) {
       world.log().addNote(assignment.target() + " was fenced by its last level, the watchdog");
     }
-    controller.fencingFinished(assignment, succeeded, "simulated", machines.clock());
+    if (ending == Ending.ISOLATED && !FencingEffects.isUnfencing(started.action())) {
+      controller.nodeIsolated(assignment, "simulated", machines.clock());
+    } else {
+      controller.fencingFinished(assignment, succeeded, "simulated", machines.clock());
+    }
     if (!succeeded) {
       scheduleRetry(assignment, decisionOf(started).executionPolicy());
       world.pair().fencingFailed(partition, assignment.target());
@@ -229,6 +246,22 @@ final class FencingSimulator {
       world.monitors().reportLostConnection(target);
     }
     world.membership().update();
+  }
+
+  /**
+   * Ends the services that need the storage. The machine stays away until a scenario returns it.
+   */
+  private void isolate(String target) {
+    String cause = "fence " + target;
+    Set<String> users = StorageUsers.of(partition.state().configuration());
+    for (String service : machines.runningServices().getOrDefault(target, Map.of()).keySet()) {
+      if (users.contains(InstanceName.primitiveOf(service))) {
+        machines.setRole(target, service, Role.STOPPED, cause, true);
+      }
+    }
+    if (partition.contains(target) || !world.membership().isMember(target)) {
+      machines.stopAnswering(target, cause);
+    }
   }
 
   /** Powers a machine off, and with it the guest nodes in its containers. */

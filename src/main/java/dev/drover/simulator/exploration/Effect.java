@@ -101,7 +101,7 @@ public record Effect(
       case GAINS_INSTANCE -> "gains an instance";
       case RESTARTS_INSTANCE -> "restarts an instance";
       case MOVES_INSTANCE -> "moves an instance";
-      case IMPAIRED -> "impaired";
+      case IMPAIRED -> downtime.isZero() ? "impaired" : "impaired, " + seconds;
       case RESTARTS -> "restarts, " + seconds;
       case MOVES -> "moves to " + String.join(", ", nodes) + ", " + seconds;
       case RUNS_TWICE -> downtime.isZero() ? "runs twice" : "runs twice, " + seconds;

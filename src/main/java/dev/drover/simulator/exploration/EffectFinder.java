@@ -11,6 +11,7 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.simulator.Availability;
+import dev.drover.simulator.NeededInstances;
 import dev.drover.simulator.OutagePeriod;
 import dev.drover.simulator.ServingConditions;
 import dev.drover.simulator.StepReport;
@@ -145,6 +146,11 @@ public final class EffectFinder {
       return keepsFailing(sick.get(0), to);
     }
     List<OutagePeriod> outages = findEndedOutages();
+    if (!outages.isEmpty() && hasOnlyLackedInstance()) {
+      String reason =
+          "it keeps running, but an instance that it must run with does not serve meanwhile";
+      return new Effect(service.id(), Kind.IMPAIRED, to, OutagePeriod.total(outages), reason, null);
+    }
     if (!outages.isEmpty() || Collections.disjoint(from, to)) {
       return effect(
           from.containsAll(to) ? Kind.RESTARTS : Kind.MOVES, to, OutagePeriod.total(outages));
@@ -159,6 +165,15 @@ public final class EffectFinder {
         kind == Kind.LOSES_INSTANCE ? findUnnoticedDeath() : Optional.empty();
     String reason = death.map(UnnoticedDeath::sentence).orElse(null);
     return new Effect(service.id(), kind, to, Duration.ZERO, reason, null);
+  }
+
+  private boolean hasOnlyLackedInstance() {
+    return primitives.stream()
+            .anyMatch(each -> !NeededInstances.of(each, last.configuration()).isEmpty())
+        && steps.stream()
+            .flatMap(step -> step.stateChanges().stream())
+            .allMatch(
+                change -> servingNodes(change.runningServices()).equals(servingNodes(before)));
   }
 
   private Optional<String> findHalfStopped() {

@@ -68,6 +68,8 @@ public record Exploration(
     INCOMPLETE,
     /** No violation was found, but an outage is longer than the user accepts. */
     DOWNTIME_EXCEEDED,
+    /** No violation was found, but a service avoidably stays down. */
+    STAYS_DOWN,
     VIOLATED;
 
     /** Returns the name in JSON. */
@@ -82,6 +84,9 @@ public record Exploration(
     }
     if (outages().exceedsLimit()) {
       return Result.DOWNTIME_EXCEEDED;
+    }
+    if (outages().countAvoidablyLasting() > 0) {
+      return Result.STAYS_DOWN;
     }
     return coverage.isComplete() ? Result.PASSED : Result.INCOMPLETE;
   }

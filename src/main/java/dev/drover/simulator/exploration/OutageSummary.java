@@ -59,6 +59,11 @@ public record OutageSummary(FaultTable table, @Nullable Duration limit) {
     return countFaults(this::exceedsLimit) > 0;
   }
 
+  /** Returns the number of faults after which a service stays down, although it need not. */
+  public long countAvoidablyLasting() {
+    return countFaults(outage -> outage.downtime() == null && outage.isCounted());
+  }
+
   private long countFaults(Predicate<Outage> condition) {
     return table.rows().stream().filter(row -> row.outages().stream().anyMatch(condition)).count();
   }
@@ -101,7 +106,7 @@ public record OutageSummary(FaultTable table, @Nullable Duration limit) {
   /** Returns the numbers in a sentence without a full stop. */
   public String sentence() {
     long lasting = countFaults(outage -> outage.downtime() == null);
-    long counted = countFaults(outage -> outage.downtime() == null && outage.isCounted());
+    long counted = countAvoidablyLasting();
     Optional<String> longest =
         longest().stream().findFirst().map(group -> Outage.format(downtimeOf(group)));
     if (lasting == 0) {
@@ -109,8 +114,9 @@ public record OutageSummary(FaultTable table, @Nullable Duration limit) {
           .map(time -> "Every outage ends, the longest after " + time)
           .orElse("No fault in the table causes an outage");
     }
-    return "A service stays down after %d of the faults (%s)%s"
+    return "%s service stays down after %d of the faults (%s)%s"
         .formatted(
+            counted > 0 && limit == null ? "FAILED: a" : "A",
             lasting,
             counted == 0 ? "unavoidably" : counted + " avoidable",
             longest.map(time -> "; the longest outage that ends takes " + time).orElse(""));

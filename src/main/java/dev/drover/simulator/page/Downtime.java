@@ -40,6 +40,7 @@ final class Downtime {
           time
               + " (its %s has failed)"
                   .formatted(availability.hasOnlyDemotionFailed() ? "demotion" : "stop");
+      case WITHOUT_INSTANCE -> time + " (still without an instance that it needs)";
       case FAILING_CHECK -> time + " (a check still fails)";
     };
   }

@@ -3,6 +3,7 @@ package dev.drover.daemon.execution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.daemon.execution.FencingMessageHandler.FencingAssignmentHandler;
+import dev.drover.fencing.FencingResult.Certainty;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.FencingAssignment;
 import dev.drover.protocol.LeaderToken;
@@ -16,7 +17,7 @@ class FencingAssignmentHandlerTest {
   private static final FencingAssignment ASSIGNMENT =
       new FencingAssignment(new LeaderToken(1, 1, 4), 7, "x", "off", 0, 0, 60_000, null);
 
-  private final List<BiConsumer<Boolean, String>> started = new ArrayList<>();
+  private final List<BiConsumer<Certainty, String>> started = new ArrayList<>();
   private final List<String> sent = new ArrayList<>();
   private String latestStartId = "one";
   private LeaderToken latestToken = new LeaderToken(1, 1, 4);
@@ -34,7 +35,7 @@ class FencingAssignmentHandlerTest {
     handler.fencingAssigned("a", ASSIGNMENT);
     handler.fencingAssigned("a", ASSIGNMENT);
     assertEquals(1, started.size(), "fencing is running");
-    started.get(0).accept(true, "by power");
+    started.get(0).accept(Certainty.SUCCEEDED, "by power");
     assertEquals(List.of("a by power"), sent);
     handler.fencingAssigned("a", ASSIGNMENT);
     assertEquals(1, started.size(), "fencing has ended");
@@ -46,7 +47,7 @@ class FencingAssignmentHandlerTest {
     handler.fencingAssigned("a", ASSIGNMENT);
     handler.leaderChanged("b");
     assertEquals(List.of(), sent, "fencing is running");
-    started.get(0).accept(true, "by power");
+    started.get(0).accept(Certainty.SUCCEEDED, "by power");
     assertEquals(List.of("a by power", "b by power"), sent);
     handler.leaderChanged("c");
     assertEquals("c by power", sent.get(2));
@@ -58,7 +59,7 @@ class FencingAssignmentHandlerTest {
   @Test
   void newLeaderGetsNoFailedResults() {
     handler.fencingAssigned("a", ASSIGNMENT);
-    started.get(0).accept(false, "no answer");
+    started.get(0).accept(Certainty.FAILED, "no answer");
     handler.leaderChanged("b");
     assertEquals(List.of("a no answer"), sent);
   }
