@@ -11,7 +11,7 @@ Feature: Nothing but the cluster starts the validator
     Then nothing was done
     And "Peer" runs on "pcmk1"
 
-  Scenario: Without the option, only the second validator is stopped
+  Scenario: Without its guard, only the second validator is stopped
     When option "x-drover-refuse-foreign-starts" of resource "peerservice" is set to "false"
     Then "Peer" runs on "pcmk1"
     When an operator starts "peerservice" manually on "pcmk2"

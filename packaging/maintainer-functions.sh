@@ -82,7 +82,7 @@ remove_tool_links() {
   done
 }
 
-# without Drover, nothing could start the units of resources with `x-drover-refuse-foreign-starts`
+# without Drover, nothing could start the guarded units
 remove_start_guards() {
   for guard in /etc/systemd/system/*.d/zz-drover-guard.conf; do
     if [ -e "$guard" ]; then
@@ -90,6 +90,7 @@ remove_start_guards() {
       rmdir "${guard%/*}" 2>/dev/null || :
     fi
   done
+  rm -f /etc/systemd/system/drover-guard@.service /etc/systemd/system/drover-guard-strict@.service
 }
 
 remove_cache() {

@@ -4,6 +4,7 @@ about: A clone has all its instances when something starts one more. That one is
 cluster:
   options: {fencing-enabled: false}
   nodes: [a, b]
+  defaults: {resource: {x-drover-refuse-foreign-starts: false}}
   resources:
     - {clone: signers, options: {clone-max: 1}, of: {primitive: signer, agent: "systemd:signer"}}
   constraints:

@@ -6,6 +6,7 @@ about: >
 cluster:
   options: {fencing-enabled: false}
   nodes: [a, b]
+  defaults: {resource: {x-drover-refuse-foreign-starts: false}}
   resources:
     - {primitive: blocked, agent: "systemd:blocked", options: {multiple-active: block}}
     - {primitive: restarted, agent: "systemd:restarted", options: {multiple-active: stop_start}}

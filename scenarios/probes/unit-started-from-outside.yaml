@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../docs/schema/scenario.schema.json
 scenario: unit-started-from-outside
 about: >
-  Something starts a unit on a second node. Only that copy is stopped: the service and what depends on it keep running, even
+  Something starts an unguarded unit on a second node. Only that copy is stopped: the service and what depends on it keep running, even
   if that stop fails. A unit that runs nowhere else is kept or stopped like one that a probe has found.
 cluster:
   nodes: [a, b, c]
-  defaults: {resource: {resource-stickiness: 100}}
+  defaults: {resource: {resource-stickiness: 100, x-drover-refuse-foreign-starts: false}}
   resources:
     - group: site
       members:

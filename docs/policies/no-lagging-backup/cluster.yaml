@@ -39,7 +39,6 @@ resources:
         options:
           # The peer starts on another machine only when that one has a block that was made this long after the peer's end.
           x-drover-handover-margin: 5s
-          x-drover-refuse-foreign-starts: true
           # More than the blocks of 15 s, because the nodes publish their heights at different times.
           x-max-lag: 30
         checks:

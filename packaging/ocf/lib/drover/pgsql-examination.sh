@@ -129,6 +129,10 @@ report_discarded_commits() {
   ((listed <= MAX_LISTED_REPAIRS)) || notice "further directories in $repairs with commits that were set aside: $((listed - MAX_LISTED_REPAIRS))"
 }
 
+report_autostart() {
+  ! starts_by_itself || notice "Debian can start this database outside the cluster; run \`echo manual >$pgdata/start.conf\`"
+}
+
 report_backlog() {
   local files
   if has_unarchived_files; then
@@ -192,6 +196,7 @@ validate() {
   this_node=${this_node:-$("$tools/crm_node" -n)}
   report_discarded_commits
   report_backlog
+  report_autostart
   check_parameters
   # The attribute of the rejoin already prevents a promotion.
   ! is_marked && ! is_rejoining || return "$SUCCESS"

@@ -133,3 +133,9 @@ start_primary() {
 NO_PRIMARY='host=/not-yet-compared-with-the-primary'
 start_detached_standby() { start_standby "-c 'primary_conninfo=$NO_PRIMARY application_name=$this_node' -c restore_command="; }
 is_detached() { grep -qsF "$NO_PRIMARY" "$datadir/postmaster.opts"; }
+
+# Whether Debian's scripts start this database at boot. They do so in /etc/postgresql even without a start.conf.
+starts_by_itself() {
+  [[ -e $pgdata/start.conf || $pgdata = /etc/postgresql/* ]] &&
+    ! grep -qsE '^[[:space:]]*(manual|disabled)[[:space:]]*(#.*)?$' "$pgdata/start.conf"
+}

@@ -134,6 +134,14 @@ case_set-up-replaces-data-only-if-told-to() {
   require "node2 lacks the row" has_rows node2 a
 }
 
+case_set-up-keeps-debian-from-starting-the-server() {
+  start_monitored_pair
+  owner tee "$(data node1)/start.conf" <<<auto >/dev/null
+  examination_says 0 node1 'Debian can start this database'
+  set_up node1 primary
+  require "start.conf does not say manual" grep -qx manual "$(data node1)/start.conf"
+}
+
 case_set-up-fills-a-missing-directory() {
   lead node1
   set_up node1 primary

@@ -536,7 +536,7 @@ Operations:
   stop-timeout-too-short:
     see: docs/services.md
     text: |-
-      The timeout of a stop is below the one that the agent's metadata recommend,
+      The stated timeout of a stop is below the one that the agent recommends,
       or below `TimeoutStopSec` of its unit on a node. A stop that exceeds its
       timeout fails, which gets the node fenced or blocks the resource. For a unit
       that only launches its service, set both to the time that its stop commands
@@ -544,8 +544,8 @@ Operations:
   timeout-too-short:
     severity: [advice]
     text: |-
-      The timeout of a start, monitor, promotion or demotion is below the one that
-      the agent's metadata recommend. Under load, the operation can time out, and
+      The stated timeout of a start, monitor, promotion or demotion is below the
+      one that the agent recommends. Under load, the operation can time out, and
       a healthy resource then counts as failed.
   failure-timeout-too-short:
     severity: [advice]
@@ -582,14 +582,9 @@ Agents and units:
   starts-at-boot:
     severity: [danger]
     text: |-
-      A node starts the unit or Compose project at boot, even while it runs on
-      another node.
-  started-by-other-unit:
-    severity: [danger]
-    see: docs/services.md
-    text: |-
-      Another unit, such as an exporter or a socket, can start the unit while it
-      runs on another node.
+      A node starts a service at boot, even while it runs on another node. No
+      guard prevents that for an init script, for a unit whose guard is turned
+      off, or for a project whose restart policy Podman cannot remove.
   stop-undone-by-trigger:
     see: docs/services.md
     text: |-

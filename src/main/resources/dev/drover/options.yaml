@@ -456,11 +456,14 @@ resource:
     meaning: "Which built-in examinations run: none, or also the agent's `validate-all` on idle nodes or on all nodes."
   x-drover-refuse-foreign-starts:
     type: boolean
-    default: "false"
     applies: unit
     protects: true
     instead: "run the service as a systemd unit, and set the option there"
-    meaning: "For a systemd unit: systemd on every node refuses each start that does not come from Drover. Containers that the unit starts lose their restart policy, and are monitored."
+    meaning: >-
+      For a systemd unit: with `true`, systemd on every node refuses each start that does not come from Drover, and with
+      `false` none. Without the option, a signer is guarded as with `true`, and any other unit that may run only once can
+      be started only on the node that runs it. The containers of a guarded unit lose their restart policy, and are
+      monitored.
   x-drover-safe-to-run-twice:
     type: boolean
     default: "false"
@@ -616,8 +619,9 @@ group:
 operation:
   timeout:
     type: duration
-    default: 20s
-    meaning: "How long the agent may take before the operation has failed."
+    meaning: >-
+      How long the agent may take before the operation has failed. By default, each node allows what the unit, the Compose
+      project or the OCF agent's metadata need, and at least 20 s.
   on-fail:
     type: choice
     values: [ignore, block, stop, demote, restart, migrate, standby, fence, restart-container]

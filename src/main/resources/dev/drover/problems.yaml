@@ -108,28 +108,21 @@ Resources:
   foreign-start:
     see: docs/services.md
     text: |-
-      Something other than the cluster has started the unit of a resource, which
-      can make it run twice. Find out what did. With
-      `x-drover-refuse-foreign-starts`, systemd refuses such starts.
-  foreign-starter:
-    see: docs/services.md
-    text: |-
-      Another systemd unit can start the unit of a resource, even while it runs on
-      another node. Remove that dependency, or set
-      `x-drover-refuse-foreign-starts`.
+      Something other than the cluster has started a Compose project or an
+      unguarded unit, which can make it run twice. Find out what did.
   start-guard-failed:
     see: docs/services.md
     text: |-
       A node cannot install the guard with which systemd refuses starts from
-      outside the cluster, or cannot make sure that no engine starts the unit's
-      containers. The service can then run twice, despite
-      `x-drover-refuse-foreign-starts`. Fix the cause that `status` names.
+      outside the cluster, or cannot make sure that no engine starts the
+      containers of a unit or project. The service can then run twice. Fix the
+      cause that `status` names.
   starts-at-boot:
     see: docs/services.md
     text: |-
-      A node starts a service at boot, even while it runs on another node. Turn
-      that off, for a unit with `systemctl disable UNIT`: only the cluster may
-      start it.
+      A node starts a service that has no guard at boot, even while it runs on
+      another node. Turn that off, for an init script with
+      `systemctl disable NAME`: only the cluster may start it.
   protection-absent:
     text: |-
       An option that should protect a service has no effect, or a unit that

@@ -53,7 +53,7 @@ final class ForeignStartRecorder {
     return node != null
         && Objects.equals(configured, probe.entry().agent())
         && !node.isUnmanaged(primitive)
-        && !unmanaged.unwatched().getOrDefault(probe.node(), Set.of()).contains(primitive);
+        && !unmanaged.unwatchedOn(probe.node()).contains(primitive);
   }
 
   /**
@@ -69,7 +69,7 @@ final class ForeignStartRecorder {
       boolean isNoticed,
       Instant now) {
     HistoryEntry entry = operation.entry();
-    if (entry.agent() == null || !entry.agent().mayBeUnit() || entry.intervalMs() > 0) {
+    if (entry.agent() == null || !entry.agent().isWatchedWhileStopped() || entry.intervalMs() > 0) {
       return;
     }
     String name = entry.historyName();

@@ -9,6 +9,7 @@ import dev.drover.executor.Examiner;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.StartGuards;
+import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.tools.ToolRequestFolder;
@@ -50,6 +51,8 @@ public interface DaemonEnvironment extends AutoCloseable {
   UnitWatch unitWatch();
 
   StartGuards startGuards();
+
+  TimeoutAdvisor timeoutAdvisor();
 
   FenceAgent fenceAgent();
 

@@ -114,6 +114,7 @@ final class NodeRuntime implements AutoCloseable {
             context,
             resourceAgent,
             environment.unitWatch(),
+            environment.timeoutAdvisor(),
             startRecords,
             new UnconfirmedActivationFiles(environment.runtimeFolder(), context),
             messageSender,

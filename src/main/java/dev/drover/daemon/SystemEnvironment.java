@@ -24,6 +24,7 @@ import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.ProcFsProcessTable;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.StartGuards;
+import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.local.PacemakerDetector;
@@ -49,6 +50,7 @@ import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -65,20 +67,25 @@ public class SystemEnvironment implements DaemonEnvironment {
   private final Connector connector;
   private final HostProbe hostProbe;
   private final MachineExecutor executor;
+  private final Duration stopWithin;
   private final DiskProbe diskProbe;
   private volatile ConnectionLimits limits = ConnectionLimits.defaults();
 
   /**
    * Opens the ports of a member first, so that the others see that its daemon is starting.
    *
+   * @param stopWithin how long a shutdown waits for the resources; zero if it does not
    * @throws IOException if the data directory or a certificate file cannot be used
    */
-  public SystemEnvironment(SiteConfiguration site, DaemonLogger logger) throws IOException {
-    this(site, new LocalMachine(), logger);
+  public SystemEnvironment(SiteConfiguration site, Duration stopWithin, DaemonLogger logger)
+      throws IOException {
+    this(site, stopWithin, new LocalMachine(), logger);
   }
 
-  SystemEnvironment(SiteConfiguration site, Machine machine, DaemonLogger logger)
+  SystemEnvironment(
+      SiteConfiguration site, Duration stopWithin, Machine machine, DaemonLogger logger)
       throws IOException {
+    this.stopWithin = stopWithin;
     this.site = site;
     this.machine = machine;
     this.logger = logger;
@@ -143,6 +150,11 @@ public class SystemEnvironment implements DaemonEnvironment {
   @Override
   public UnitWatch unitWatch() {
     return executor.unitWatch();
+  }
+
+  @Override
+  public TimeoutAdvisor timeoutAdvisor() {
+    return executor.timeoutAdvisor(stopWithin);
   }
 
   @Override

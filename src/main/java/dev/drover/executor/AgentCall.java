@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param metaAttributes the meta attributes of the resource and the variables of a notification,
  *     without the prefix that they have in the environment
  * @param startDelay how long to wait before the first run; zero or more
+ * @param isTimeoutImplied whether the configuration states no timeout
  */
 public record AgentCall(
     AgentId agent,
@@ -30,7 +31,21 @@ public record AgentCall(
     Duration timeout,
     Map<String, String> parameters,
     Map<String, String> metaAttributes,
-    Duration startDelay) {
+    Duration startDelay,
+    boolean isTimeoutImplied) {
+  /** Creates a call with a stated timeout. */
+  public AgentCall(
+      AgentId agent,
+      String resource,
+      TaskName task,
+      Duration interval,
+      Duration timeout,
+      Map<String, String> parameters,
+      Map<String, String> metaAttributes,
+      Duration startDelay) {
+    this(agent, resource, task, interval, timeout, parameters, metaAttributes, startDelay, false);
+  }
+
   /** Creates a call without a start delay. */
   public AgentCall(
       AgentId agent,
@@ -46,7 +61,29 @@ public record AgentCall(
   /** Returns this call with another task. */
   AgentCall withTask(TaskName newTask) {
     return new AgentCall(
-        agent, resource, newTask, interval, timeout, parameters, metaAttributes, startDelay);
+        agent,
+        resource,
+        newTask,
+        interval,
+        timeout,
+        parameters,
+        metaAttributes,
+        startDelay,
+        isTimeoutImplied);
+  }
+
+  /** Returns this call with another timeout. */
+  public AgentCall withTimeout(Duration other) {
+    return new AgentCall(
+        agent,
+        resource,
+        task,
+        interval,
+        other,
+        parameters,
+        metaAttributes,
+        startDelay,
+        isTimeoutImplied);
   }
 
   /** Returns this call for another agent. */
@@ -77,11 +114,29 @@ public record AgentCall(
   }
 
   AgentCall withParameters(Map<String, String> own) {
-    return new AgentCall(agent, resource, task, interval, timeout, own, metaAttributes, startDelay);
+    return new AgentCall(
+        agent,
+        resource,
+        task,
+        interval,
+        timeout,
+        own,
+        metaAttributes,
+        startDelay,
+        isTimeoutImplied);
   }
 
   /** Returns this call without its start delay. */
   AgentCall withoutStartDelay() {
-    return new AgentCall(agent, resource, task, interval, timeout, parameters, metaAttributes);
+    return new AgentCall(
+        agent,
+        resource,
+        task,
+        interval,
+        timeout,
+        parameters,
+        metaAttributes,
+        Duration.ZERO,
+        isTimeoutImplied);
   }
 }

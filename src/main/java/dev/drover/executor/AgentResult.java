@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  *     agent cannot reload, or if this does not matter
  * @param startRecord how the resource was started, if a probe found it running with other
  *     parameters than requested; else null
+ * @param wasRestarted whether a monitor has found that someone restarted the service since its last
+ *     run
  */
 public record AgentResult(
     OperationResult operationResult,
@@ -29,7 +31,8 @@ public record AgentResult(
     String errorOutput,
     Duration duration,
     @Nullable NonReloadableParameters nonReloadableParameters,
-    @Nullable StartRecord startRecord) {
+    @Nullable StartRecord startRecord,
+    boolean wasRestarted) {
   /** Precedes the reason of a failure on standard error. */
   static final String REASON_PREFIX = "ocf-exit-reason:";
 
@@ -40,6 +43,24 @@ public record AgentResult(
   private static final int SIGNAL_OFFSET = 128;
   private static final int MAX_SIGNAL = 31;
   private static final int MAX_REASON_LENGTH = 1000;
+
+  /** Creates a result that reports no restart. */
+  public AgentResult(
+      OperationResult operationResult,
+      String output,
+      String errorOutput,
+      Duration duration,
+      @Nullable NonReloadableParameters nonReloadableParameters,
+      @Nullable StartRecord startRecord) {
+    this(
+        operationResult,
+        output,
+        errorOutput,
+        duration,
+        nonReloadableParameters,
+        startRecord,
+        false);
+  }
 
   /** Creates a result without information about reloads. */
   public AgentResult(OperationResult operationResult, String output, Duration duration) {
@@ -65,6 +86,18 @@ public record AgentResult(
                 operationResult.status(),
                 operationResult.exitCode(),
                 secrets.maskKnown(operationResult.reason())));
+  }
+
+  /** Returns this result of a monitor, which may have found that the service was restarted. */
+  public AgentResult withRestart(boolean isFound) {
+    return new AgentResult(
+        operationResult,
+        output,
+        errorOutput,
+        duration,
+        nonReloadableParameters,
+        startRecord,
+        isFound);
   }
 
   /** Returns this result with other output. */

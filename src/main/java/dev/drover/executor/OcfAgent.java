@@ -83,12 +83,7 @@ public final class OcfAgent implements ResourceAgent {
 
   @Override
   public RunningCall start(AgentCall call, Consumer<AgentResult> whenEnded) {
-    String provider = call.agent().provider();
-    Path file =
-        provider == null
-            ? null
-            : AgentScriptRunner.resolveSafely(
-                ocfRoot.resolve("resource.d"), provider, call.agent().type());
+    Path file = fileOf(call.agent());
     if (file == null) {
       return ResourceAgent.completeWithoutRunning(
           AgentResult.notInstalled(
@@ -117,6 +112,25 @@ public final class OcfAgent implements ResourceAgent {
     return isReload
         ? startReload(file, call, reloadSupport, whenEnded)
         : runAndAddReloadSupport(file, call, reloadSupport, whenEnded);
+  }
+
+  private @Nullable Path fileOf(AgentId agent) {
+    String provider = agent.provider();
+    return provider == null
+        ? null
+        : AgentScriptRunner.resolveSafely(ocfRoot.resolve("resource.d"), provider, agent.type());
+  }
+
+  /** Returns the timeout that the agent's metadata advise for a call; empty if there is none. */
+  public CompletableFuture<Optional<Duration>> findAdvisedTimeout(AgentCall call) {
+    Path file = fileOf(call.agent());
+    ReloadSupportCache metadata = reloadSupportCache;
+    if (file == null || metadata == null) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    return metadata
+        .reloadSupport(call.agent(), file, metadataEnvironment(ocfRoot, toolFolder, call.agent()))
+        .thenApply(answered -> metadata.advisedTimeout(file, call.task().text()));
   }
 
   private RunningCall run(Path file, AgentCall configured, Consumer<AgentResult> whenEnded) {

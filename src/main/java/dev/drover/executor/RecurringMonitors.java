@@ -97,10 +97,14 @@ public final class RecurringMonitors {
       this.whenChanged = whenChanged;
     }
 
-    private void begin(boolean startNow) {
+    private void startChecks() {
       checks =
           monitorChecks.startChecks(
               call, () -> runNow(Objects.requireNonNullElse(runNowCallback, result -> {})));
+    }
+
+    private void begin(boolean startNow) {
+      startChecks();
       if (startNow) {
         run();
       } else {
@@ -124,6 +128,11 @@ public final class RecurringMonitors {
     private void handleResult(AgentResult found, @Nullable Consumer<AgentResult> callback) {
       if (cancelled) {
         return;
+      }
+      if (found.wasRestarted()) {
+        // The new process gets its time to start up, and does not inherit failed checks.
+        checks.cancellation().run();
+        startChecks();
       }
       AgentResult result =
           found.followedBy(checks.verdict().apply(found.operationResult()), Duration.ZERO);

@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Asks each OCF agent once how it reloads and which parameters are private, and again when its file
- * changes.
+ * Asks each OCF agent once how it reloads, which parameters are private and which timeouts it
+ * advises, and again when its file changes.
  *
  * <p>An agent that gives no valid metadata in time counts as one that cannot reload, and is logged
  * once. If it did not answer at all, the next operation asks it again but does not wait.
@@ -48,6 +48,12 @@ public final class ReloadSupportCache {
     default List<String> readPrivateParameters(String agent, String text)
         throws InvalidMetadataException {
       return List.of();
+    }
+
+    /** Returns the longest timeout that metadata advise for each action. */
+    default Map<String, Duration> readTimeouts(String agent, String text)
+        throws InvalidMetadataException {
+      return Map.of();
     }
   }
 
@@ -78,6 +84,7 @@ public final class ReloadSupportCache {
   private final Consumer<String> logger;
   private final Map<Path, CachedSupport> supportByFile = new LinkedHashMap<>();
   private final Map<Path, List<String>> privateParameters = new ConcurrentHashMap<>();
+  private final Map<Path, Map<String, Duration>> timeouts = new ConcurrentHashMap<>();
 
   /**
    * The reload support of one version of an agent.
@@ -139,12 +146,18 @@ public final class ReloadSupportCache {
     return privateParameters.getOrDefault(file, List.of());
   }
 
+  /** Returns the advice for an action, as far as {@link #reloadSupport} has found it. */
+  Optional<Duration> advisedTimeout(Path file, String action) {
+    return Optional.ofNullable(timeouts.getOrDefault(file, Map.of()).get(action));
+  }
+
   private void store(Path file, CachedSupport current) {
     supportByFile.put(file, current);
     if (supportByFile.size() > MAX_AGENTS) {
       Path oldest = supportByFile.keySet().iterator().next();
       supportByFile.remove(oldest);
       privateParameters.remove(oldest);
+      timeouts.remove(oldest);
     }
   }
 
@@ -158,6 +171,7 @@ public final class ReloadSupportCache {
             Optional<ReloadSupport> support = parse(agent, programResult);
             privateParameters.put(
                 file, reader.readPrivateParameters(agent.toString(), programResult.output()));
+            timeouts.put(file, reader.readTimeouts(agent.toString(), programResult.output()));
             return support;
           } catch (InvalidMetadataException e) {
             if (isFirstRequest && programResult.endKind() != EndKind.CANCELLED) {

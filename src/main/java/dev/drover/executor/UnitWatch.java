@@ -2,7 +2,7 @@ package dev.drover.executor;
 
 import dev.drover.executor.ResourceAgent.RunningCall;
 
-/** Port: notices when a stopped systemd unit starts. */
+/** Port: notices when a stopped systemd unit or Compose project starts. */
 @FunctionalInterface
 public interface UnitWatch {
   /** Notices nothing. */
@@ -10,7 +10,7 @@ public interface UnitWatch {
 
   /**
    * Watches the unit of a resource until it starts, or the result is cancelled. Does nothing if the
-   * resource is no unit.
+   * resource is neither.
    *
    * @param call any operation of the resource
    * @param whenStarted runs at most once, on any thread; also if the unit is already active

@@ -6,8 +6,14 @@ import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.AgentMetadata.Flag;
 import dev.drover.format.xml.AgentMetadataReader;
 import dev.drover.format.xml.InvalidMetadataException;
+import dev.drover.model.DurationParser;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -46,6 +52,17 @@ public final class XmlReloadSupportReader implements ReloadSupportReader {
   public List<String> readPrivateParameters(String agent, String text)
       throws InvalidMetadataException {
     return AgentMetadataReader.read(agent, text).parameterNames(Flag.PRIVATE, true);
+  }
+
+  @Override
+  public Map<String, Duration> readTimeouts(String agent, String text)
+      throws InvalidMetadataException {
+    Map<String, Duration> timeouts = new HashMap<>();
+    for (AgentMetadata.Action action : AgentMetadataReader.read(agent, text).actions()) {
+      Duration advice = Duration.ofMillis(DurationParser.parseMillisOrZero(action.get("timeout")));
+      timeouts.merge(action.name(), advice, BinaryOperator.maxBy(Comparator.naturalOrder()));
+    }
+    return timeouts;
   }
 
   private static String firstLine(Exception e) {

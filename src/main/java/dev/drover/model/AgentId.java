@@ -27,6 +27,16 @@ public record AgentId(String standard, @Nullable String provider, String type) {
     return standard.equals("systemd") || standard.equals("service");
   }
 
+  /** True if Compose runs the service. */
+  public boolean isComposeProject() {
+    return standard.equals("compose");
+  }
+
+  /** True if a node notices when something outside the cluster starts the service. */
+  public boolean isWatchedWhileStopped() {
+    return mayBeUnit() || isComposeProject();
+  }
+
   /** True for the agent of connections to remote nodes. */
   public boolean isRemoteConnection() {
     return standard.equals("ocf") && "pacemaker".equals(provider) && type.equals("remote");

@@ -1,9 +1,13 @@
 package dev.drover.simulator;
 
+import dev.drover.executor.compose.StoppedProjectWatch;
 import dev.drover.model.AgentId;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.config.GuardedUnits;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.guard.GuardedService;
+import dev.drover.model.guard.GuardedUnits;
+import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OcfExitCode;
@@ -21,7 +25,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 
-/** Starts services without the cluster. A node refuses or notices that if the service is a unit. */
+/**
+ * Starts services without the cluster. A node may refuse that for a unit, and notices it for a unit
+ * or a project.
+ */
 final class ManualStarts {
   /** A node looks for started units at least this often. */
   private static final Duration NOTICE_TIME = Duration.ofSeconds(1);
@@ -33,16 +40,44 @@ final class ManualStarts {
       Configuration configuration,
       String service,
       AgentEvent.ServiceStartedManually event) {
-    if (GuardedUnits.of(configuration).containsKey(InstanceName.primitiveOf(service))) {
+    String node = event.node();
+    String primitive = InstanceName.primitiveOf(service);
+    GuardedService unit = GuardedUnits.of(configuration).get(primitive);
+    if (unit != null && (unit.guard().isStrict() || !passesDefaultGuard(world, primitive, node))) {
       world.faults().log().occurred(event);
       return;
     }
-    String node = event.node();
     if (world.machines().machine(node).role(service) != Role.STARTED) {
       world.faults().log().serviceChanged(event, service, node);
     }
     world.machines().setRole(node, service, Role.STARTED, event.description(), false);
-    world.timer().scheduleInBackground(NOTICE_TIME, () -> notice(world, service, node));
+    boolean isProject =
+        configuration
+            .findResource(primitive)
+            .map(ResourceConfig::agent)
+            .filter(AgentId::isComposeProject)
+            .isPresent();
+    Duration delay = isProject ? StoppedProjectWatch.INTERVAL : NOTICE_TIME;
+    world.timer().scheduleInBackground(delay, () -> notice(world, service, node));
+  }
+
+  /** Whether a node holds the claim of a unit, or has no default guard for it. */
+  private static boolean passesDefaultGuard(SimulatedWorld world, String primitive, String node) {
+    Partition partition = world.membership().partitionOf(node).orElse(null);
+    if (partition == null) {
+      return false;
+    }
+    // The guards follow the cluster's first decision.
+    ExecutionPolicy policy = partition.controller().executionPolicy().orElse(null);
+    return policy == null
+        || policy.unmanaged().unwatchedOn(node).contains(primitive)
+        || partition
+            .state()
+            .status()
+            .findNode(node)
+            .map(recorded -> recorded.findClaim(primitive))
+            .filter(claim -> claim.evidence().isObserved())
+            .isPresent();
   }
 
   private static void notice(SimulatedWorld world, String service, String node) {
@@ -60,13 +95,13 @@ final class ManualStarts {
                     .findNode(node)
                     .flatMap(recorded -> recorded.findHistory(service))
                     .filter(history -> !history.mayBeActive())
-                    .ifPresent(history -> reportIfUnit(world, partition, node, history)));
+                    .ifPresent(history -> reportIfWatched(world, partition, node, history)));
   }
 
-  private static void reportIfUnit(
+  private static void reportIfWatched(
       SimulatedWorld world, Partition partition, String node, ResourceHistory history) {
     AgentId agent = history.agent();
-    if (agent == null || !agent.mayBeUnit()) {
+    if (agent == null || !agent.isWatchedWhileStopped()) {
       return;
     }
     String name = history.resource();

@@ -13,6 +13,7 @@ import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.ProcessWatch.ProcessTable;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.StartGuards;
+import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.systemd.FakeSystemctl;
@@ -27,6 +28,7 @@ import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -71,7 +73,7 @@ public final class TestEnvironment extends SystemEnvironment {
   TestEnvironment(
       SiteConfiguration site, @Nullable SimulatedAgents simulatedAgents, DaemonLogger logger)
       throws IOException {
-    super(site, machineOf(site), logger);
+    super(site, Duration.ZERO, machineOf(site), logger);
     this.site = site;
     this.simulatedAgents = simulatedAgents;
   }
@@ -158,6 +160,11 @@ public final class TestEnvironment extends SystemEnvironment {
 
   /** Leaves the units of the machine that runs the tests alone. */
   @Override
+  public TimeoutAdvisor timeoutAdvisor() {
+    return TimeoutAdvisor.ASSUMING;
+  }
+
+  @Override
   public StartGuards startGuards() {
     return (resources, whenEnded) -> whenEnded.accept(Optional.empty());
   }
@@ -171,7 +178,8 @@ public final class TestEnvironment extends SystemEnvironment {
 
   @Override
   public AutostartFinder autostartFinder() {
-    return new AutostartFinder(new FakeSystemctl(enabledUnitFile(site)));
+    return new AutostartFinder(
+        new FakeSystemctl(enabledUnitFile(site)), site.resourceAgents().initScriptFolder());
   }
 
   /** Returns the file that lists the units which a node starts at boot. */

@@ -69,7 +69,7 @@ final class WorkerNodes implements AutoCloseable {
     Connector connector =
         new ConnectionFactory(
             TlsCredentials.read(site.tls()), ConnectionLimits.defaults(), threads);
-    return new SystemEnvironment(site, machine, daemonLogger) {
+    return new SystemEnvironment(site, Duration.ZERO, machine, daemonLogger) {
       @Override
       public Connector connector() {
         return connector;

@@ -824,11 +824,6 @@ class BuiltInChecksTest {
           reports("secret-file-missing", "off-a", new MissingSecretFile("off-a", "b", "password"))
               .butNot(),
           reports(
-                  "started-by-other-unit",
-                  "web",
-                  new StartedByOtherUnit("web", "a", "exporter.service (Wants=)", true))
-              .butNot(new StartedByOtherUnit("web", "a", "web.socket (trigger)", false)),
-          reports(
                   "stop-undone-by-trigger",
                   "web",
                   new StartedByOtherUnit("web", "a", "web.socket (trigger)", false))
@@ -839,7 +834,8 @@ class BuiltInChecksTest {
                   "unit-hides-containers",
                   "web",
                   unit("oneshot", "/usr/bin/docker compose -f x.yml up -d", "", 0))
-              .unless(ofWeb("x-drover-refuse-foreign-starts: true"))
+              .butNot(
+                  unit("oneshot", "/usr/bin/docker compose -f x.yml up -d", "", 0).withGuard(true))
               .butNot(unit("simple", "/usr/bin/docker run web", "", 0))
               .butNot(unit("oneshot", "/usr/sbin/nft -f /etc/docker.nft", "", 0)),
           reports("unit-hides-containers", "web", unit("oneshot", "/opt/up", "docker stop web", 0))

@@ -2,12 +2,9 @@ package dev.drover.analysis.diagnosis;
 
 import dev.drover.analysis.observation.ClusterObservation;
 import dev.drover.analysis.observation.ProblemSearch;
-import dev.drover.model.config.GuardedUnits;
 import dev.drover.model.fact.ClusterProblem;
-import dev.drover.model.fact.StartedByOtherUnit;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.problem.ProblemId;
-import dev.drover.model.problem.ProblemText;
 import dev.drover.model.problem.Remedy;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.NodeFlag;
@@ -16,11 +13,8 @@ import dev.drover.model.status.ResourceHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
-/** Finds units that something outside the cluster has started, or is able to start. */
+/** Finds services that were started outside the cluster, and nodes that cannot prevent that. */
 final class ForeignStartProblems extends ProblemSearch {
   ForeignStartProblems(ClusterObservation observation) {
     super(observation);
@@ -31,14 +25,6 @@ final class ForeignStartProblems extends ProblemSearch {
       node.history().forEach(history -> addForeignStart(node, history));
       addGuardFailure(node);
     }
-    Map<String, List<StartedByOtherUnit>> startersByResource =
-        new UnitStarters(observation.state().configuration())
-            .find(observation.autostartedServices()).stream()
-                .filter(StartedByOtherUnit::runsOnce)
-                .collect(
-                    Collectors.groupingBy(
-                        StartedByOtherUnit::resource, TreeMap::new, Collectors.toList()));
-    startersByResource.forEach(this::addStarters);
     return problems;
   }
 
@@ -75,22 +61,8 @@ final class ForeignStartProblems extends ProblemSearch {
       warning(
           ProblemId.START_GUARD_FAILED,
           node.name(),
-          "%s cannot apply the option `%s`: %s".formatted(node.name(), GuardedUnits.OPTION, reason),
+          "%s cannot prevent foreign starts: %s".formatted(node.name(), reason),
           Remedy.NONE);
     }
-  }
-
-  private void addStarters(String resource, List<StartedByOtherUnit> facts) {
-    List<String> starters = facts.stream().map(StartedByOtherUnit::starter).distinct().toList();
-    List<String> nodes = facts.stream().map(StartedByOtherUnit::nodeName).distinct().toList();
-    boolean hasOption = GuardedUnits.of(observation.state().configuration()).containsKey(resource);
-    warning(
-        ProblemId.FOREIGN_STARTER,
-        resource,
-        "%s can start %s on %s, even while it runs on another node"
-            .formatted(ProblemText.join(starters), resource, ProblemText.join(nodes)),
-        hasOption
-            ? Remedy.NONE
-            : RemedyKind.ENABLE_RESOURCE_OPTION.of(resource, GuardedUnits.OPTION));
   }
 }

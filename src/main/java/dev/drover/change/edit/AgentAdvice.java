@@ -45,14 +45,17 @@ public final class AgentAdvice {
   }
 
   /**
-   * Returns Pacemaker's advice for init scripts, or for units, which systemd gives 90 seconds. The
-   * latter also applies to {@code service:}, because the nodes decide which of both that is.
+   * Returns the advice for a service without metadata. Only an init script gets timeouts, because
+   * the nodes ask a unit or a Compose project for its own.
    */
   public static AgentAdvice forService(AgentId agent) {
-    boolean isScript = agent.standard().equals("lsb");
-    String timeout = isScript ? "15s" : "100s";
+    if (!agent.standard().equals("lsb")) {
+      return new AgentAdvice(
+          List.of(new NamedOperation(MONITOR, Map.of(INTERVAL, "1min"))), false, false);
+    }
+    String timeout = "15s";
     Map<String, String> monitor = new LinkedHashMap<>();
-    monitor.put(INTERVAL, isScript ? "15s" : "1min");
+    monitor.put(INTERVAL, "15s");
     monitor.put("timeout", timeout);
     return new AgentAdvice(
         List.of(

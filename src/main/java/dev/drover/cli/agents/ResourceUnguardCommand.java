@@ -5,7 +5,7 @@ import dev.drover.executor.UnitName;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.systemd.UnitGuards;
-import dev.drover.model.config.GuardedUnits;
+import dev.drover.model.guard.GuardedUnits;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -19,8 +19,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "unguard",
     description = {
-      "Let systemd on this machine start a unit again that `x-drover-refuse-foreign-starts` has guarded.",
-      "Use it where no daemon runs. Make sure that the unit runs on no other node before you start it."
+      "Let systemd on this machine start a unit again that Drover has guarded against foreign starts.",
+      "Use it in maintenance, or where no daemon runs. Make sure that the unit runs on no other node before you start it."
     },
     footer = "  drover resource unguard peer.service")
 public final class ResourceUnguardCommand implements Callable<Integer> {

@@ -24,6 +24,10 @@ public final class ShutdownTimeoutOption {
           "How long resources may take to move to other nodes when this node shuts down (default: ${DEFAULT-VALUE}). 0 leaves them running here. Before a restart by systemd, operations in progress get the same time to complete.")
   private int timeoutSeconds;
 
+  public Duration timeout() {
+    return Duration.ofSeconds(timeoutSeconds);
+  }
+
   /**
    * Reports to systemd that the node is ready, and waits until the process is shut down.
    *

@@ -61,7 +61,8 @@ public final class DaemonCommand implements Callable<Integer> {
             daemonLogger);
     // During a restart, the role checks of this node fail until the daemon has started.
     rules.preloadShippedRules(task -> DaemonThreads.start("built-in rules", task));
-    DaemonEnvironment environment = new SystemEnvironment(configuration, daemonLogger);
+    DaemonEnvironment environment =
+        new SystemEnvironment(configuration, shutdown.timeout(), daemonLogger);
     MemberDaemon daemon = new MemberDaemon(configuration, environment, rules, daemonLogger);
     // Exit without moving resources, so that a new process reads the log again as after a crash.
     var unused =

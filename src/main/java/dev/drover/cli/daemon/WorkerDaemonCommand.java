@@ -61,7 +61,7 @@ public final class WorkerDaemonCommand implements Callable<Integer> {
     WorkerDaemon daemon =
         new WorkerDaemon(
             configuration,
-            new SystemEnvironment(configuration, daemonLogger),
+            new SystemEnvironment(configuration, shutdown.timeout(), daemonLogger),
             rebootAfterSeconds == 0 ? null : Duration.ofSeconds(rebootAfterSeconds),
             daemonLogger);
     site.follow(daemon.nodes());

@@ -57,7 +57,7 @@ final class ClientRoles {
   List<String> describePreparations() {
     List<String> steps = new ArrayList<>();
     if (!units.isEmpty()) {
-      steps.add(ServiceUnit.describeDisabling(units));
+      steps.add(ServiceUnit.describeHandingOver(units));
     }
     if (!directories.isEmpty()) {
       steps.add(

@@ -87,7 +87,7 @@ final class EthereumStarterCommand extends StarterCommand {
             "Add the watermark to the unit, because only that prevents surround votes: see "
                 + manual("ethereum.md"),
             "Stop every other client that has the keys.",
-            ServiceUnit.describeDisabling(units)),
+            ServiceUnit.describeHandingOver(units)),
         "17min");
   }
 }

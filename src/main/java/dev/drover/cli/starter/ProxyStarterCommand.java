@@ -59,7 +59,7 @@ final class ProxyStarterCommand extends StarterCommand {
             port -> values.put("endpoint", FloatingAddress.parse(address).withPage(port, "/")));
     preparations.add(
         "Let the proxy listen on all addresses, because it also runs on a node without the address.");
-    preparations.add(ServiceUnit.describeDisabling(List.of(unit)));
+    preparations.add(ServiceUnit.describeHandingOver(List.of(unit)));
     return new Starter("proxy", "proxy", "address", values, preparations);
   }
 }

@@ -78,7 +78,7 @@ final class ServiceStarterCommand extends StarterCommand {
           "The service has no address. Let a load balancer ask each node for /resources/%s/active: see %s"
               .formatted(unit.resourceName(), manual("proxy.md")));
     }
-    preparations.add(ServiceUnit.describeDisabling(List.of(unit)));
+    preparations.add(ServiceUnit.describeHandingOver(List.of(unit)));
     if (disk != null && mountPoint != null) {
       String type = OptionValues.name("--fstype", Objects.requireNonNullElse(fileSystem, "ext4"));
       values

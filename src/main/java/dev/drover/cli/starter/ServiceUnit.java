@@ -42,12 +42,12 @@ record ServiceUnit(String name) {
   }
 
   /** Tells the operator to leave the start of units to the cluster. */
-  static String describeDisabling(List<ServiceUnit> units) {
+  static String describeHandingOver(List<ServiceUnit> units) {
     return units.stream()
         .map(unit -> ShellCommand.quote(unit.name))
         .collect(
             Collectors.joining(
-                " ", "On every node, leave the start to Drover: systemctl disable --now ", ""));
+                " ", "On every node, leave the start to Drover: systemctl stop ", ""));
   }
 
   String agent() {

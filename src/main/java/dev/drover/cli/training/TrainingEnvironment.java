@@ -3,6 +3,7 @@ package dev.drover.cli.training;
 import dev.drover.daemon.SystemEnvironment;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.executor.StartGuards;
+import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.tools.ToolRequestFolder;
@@ -10,6 +11,7 @@ import dev.drover.model.PacemakerState;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +25,7 @@ final class TrainingEnvironment extends SystemEnvironment {
   private final Path runtimeFolder;
 
   TrainingEnvironment(SiteConfiguration site, DaemonLogger logger) throws IOException {
-    super(site, logger);
+    super(site, Duration.ZERO, logger);
     runtimeFolder = site.dataFolder().resolveSibling("run");
   }
 
@@ -35,6 +37,11 @@ final class TrainingEnvironment extends SystemEnvironment {
   @Override
   public UnitWatch unitWatch() {
     return UnitWatch.NONE;
+  }
+
+  @Override
+  public TimeoutAdvisor timeoutAdvisor() {
+    return TimeoutAdvisor.ASSUMING;
   }
 
   @Override

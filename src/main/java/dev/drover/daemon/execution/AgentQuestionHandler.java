@@ -11,6 +11,7 @@ import dev.drover.executor.SecretFiles;
 import dev.drover.executor.StartGuards;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.model.AgentId;
+import dev.drover.model.guard.GuardedService;
 import dev.drover.model.status.Autostarts;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
@@ -155,10 +156,10 @@ public final class AgentQuestionHandler {
   }
 
   private void guardUnits(GuardUnits units, Consumer<CommandResponse> respond) {
-    Map<String, AgentId> resources = new TreeMap<>();
+    Map<String, GuardedService> resources = new TreeMap<>();
     units
         .agentsByResource()
-        .forEach((resource, agent) -> resources.put(resource, AgentId.parse(agent)));
+        .forEach((resource, agent) -> resources.put(resource, GuardedService.parse(agent)));
     startGuards.replaceAll(
         resources,
         failure ->

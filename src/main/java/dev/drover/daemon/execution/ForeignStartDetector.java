@@ -16,8 +16,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Notices when something outside the cluster starts a unit. A unit is watched from the probe or
- * stop that has shown it to be stopped until its next operation.
+ * Notices when something outside the cluster starts a unit or a Compose project. It is watched from
+ * the probe or stop that has shown it to be stopped until its next operation.
  *
  * <p>All methods must be called on the event loop.
  */
@@ -84,6 +84,10 @@ final class ForeignStartDetector {
   }
 
   private static Optional<String> unitOf(OperationAssignment assignment) {
+    if (assignment.call().agent().isComposeProject()) {
+      // Several resources can share a project. No unit has a space in its name.
+      return Optional.of("project of " + assignment.operation().entry().resource());
+    }
     return Optional.of(assignment.call().agent())
         .filter(AgentId::mayBeUnit)
         .map(agent -> UnitName.complete(agent.type()));

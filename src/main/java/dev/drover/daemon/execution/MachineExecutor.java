@@ -7,31 +7,27 @@ import dev.drover.devices.FenceAgentAction;
 import dev.drover.executor.Examiner;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.StartGuards;
+import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
 import dev.drover.executor.XmlReloadSupportReader;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.local.LocalAgentRunner;
 import dev.drover.executor.local.LocalExaminer;
+import dev.drover.executor.local.LocalStartGuards;
 import dev.drover.executor.local.RunningAgentFiles;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.systemd.BootEnablement;
-import dev.drover.executor.systemd.SystemdAgent;
-import dev.drover.executor.systemd.UnitGuards;
 import dev.drover.executor.tools.AgentTools;
 import dev.drover.fencing.SelfFencing;
 import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.fencing.agent.FenceAgentProgram;
-import dev.drover.model.AgentId;
 import dev.drover.transport.peer.SiteConfiguration;
-import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Runs resource agents and fencing devices on this machine, and can reboot it. */
@@ -65,6 +61,7 @@ public final class MachineExecutor implements AutoCloseable {
 
   private final LocalProgramRunner guardCommands = new LocalProgramRunner(AUTOSTART_LIMITS);
   private final ExecutorService guardThread;
+  private final Path initScriptFolder;
 
   /** Creates an executor with the directories and limits of a site file. */
   public MachineExecutor(SiteConfiguration site, Machine machine, DaemonLogger daemonLogger) {
@@ -74,6 +71,7 @@ public final class MachineExecutor implements AutoCloseable {
     this.daemonLogger = daemonLogger;
     guardThread = machine.newThread("start-guards");
     SiteConfiguration.ResourceAgents agents = site.resourceAgents();
+    initScriptFolder = agents.initScriptFolder();
     runningAgents =
         new RunningAgentFiles(
             site.dataFolder().resolve("running"),
@@ -110,34 +108,13 @@ public final class MachineExecutor implements AutoCloseable {
     return agentRunner::watchUnit;
   }
 
-  /** Returns the guards of this machine's units. Without systemd, nothing can start a unit. */
   public StartGuards startGuards() {
-    return (resources, whenEnded) -> guardThread.execute(() -> guardUnits(resources, whenEnded));
+    return new LocalStartGuards(agentRunner, guardCommands, guardThread);
   }
 
-  private void guardUnits(Map<String, AgentId> resources, Consumer<Optional<String>> whenEnded) {
-    if (!SystemdAgent.isAvailable()) {
-      whenEnded.accept(Optional.empty());
-      return;
-    }
-    Map<String, String> resourcesByUnit = new TreeMap<>();
-    resources.forEach(
-        (resource, agent) ->
-            agentRunner.unitOf(agent).ifPresent(unit -> resourcesByUnit.put(unit, resource)));
-    Optional<String> failure = writeGuards(resourcesByUnit);
-    agentRunner.guardContainers(
-        resourcesByUnit.keySet(),
-        guardThread,
-        danger -> whenEnded.accept(failure.or(() -> danger)));
-  }
-
-  private Optional<String> writeGuards(Map<String, String> resourcesByUnit) {
-    try {
-      new UnitGuards(UnitGuards.FOLDER, guardCommands).replaceAll(resourcesByUnit);
-      return Optional.empty();
-    } catch (IOException failure) {
-      return Optional.of(String.valueOf(failure.getMessage()));
-    }
+  /** See {@link LocalAgentRunner#timeoutAdvisor}. */
+  public TimeoutAdvisor timeoutAdvisor(Duration stopWithin) {
+    return agentRunner.timeoutAdvisor(stopWithin);
   }
 
   public FenceAgent fenceAgent() {
@@ -151,7 +128,7 @@ public final class MachineExecutor implements AutoCloseable {
 
   /** Returns a finder for the services that this machine starts at boot. */
   public AutostartFinder autostartFinder() {
-    return new AutostartFinder(autostartQueries);
+    return new AutostartFinder(autostartQueries, initScriptFolder);
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.drover.executor.DelayedResourceAgent;
 import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
 import dev.drover.executor.process.SystemTimer;
 import dev.drover.executor.tools.ToolRequestFolder;
@@ -49,6 +50,7 @@ public final class NodeWorker implements AutoCloseable {
   private final SystemTimer processTimer;
   private final ProcessWatch processWatch;
   private final UnitWatch unitWatch;
+  private final TimeoutAdvisor timeoutAdvisor;
   private final StartRecords startRecords;
   private final UnconfirmedActivations activations;
   private OperationExecutor executor;
@@ -74,6 +76,7 @@ public final class NodeWorker implements AutoCloseable {
       NodeContext context,
       ResourceAgent resourceAgent,
       UnitWatch unitWatch,
+      TimeoutAdvisor timeoutAdvisor,
       StartRecords startRecords,
       UnconfirmedActivations activations,
       MessageSender messageSender,
@@ -101,6 +104,7 @@ public final class NodeWorker implements AutoCloseable {
             processTimer,
             context.site().resourceAgents().processCheckInterval());
     this.unitWatch = unitWatch;
+    this.timeoutAdvisor = timeoutAdvisor;
     this.startRecords = startRecords;
     this.activations = activations;
     SystemTimer checkTimer = new SystemTimer(monitorTimer, machine.monotonicClock());
@@ -135,6 +139,7 @@ public final class NodeWorker implements AutoCloseable {
         new RecurringMonitors(monitorTimer, checks),
         processWatch,
         unitWatch,
+        timeoutAdvisor,
         loop,
         this::sendResult,
         operationLog);

@@ -4,6 +4,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
 import dev.drover.model.PacemakerState;
 import dev.drover.model.Role;
@@ -75,6 +76,7 @@ public final class OperationExecutor {
   private final String daemonStartId;
   private final StartRecords startRecords;
   private final UnconfirmedActivations activations;
+  private final ImpliedTimeouts timeouts;
   private final OperationRunner runner;
   private final AssignedMonitors monitors;
   private final Executor eventLoop;
@@ -112,6 +114,7 @@ public final class OperationExecutor {
       RecurringMonitors monitors,
       ProcessWatch processes,
       UnitWatch units,
+      TimeoutAdvisor advisor,
       Executor eventLoop,
       Consumer<OperationReport> resultListener,
       OperationLog operationLog) {
@@ -119,7 +122,8 @@ public final class OperationExecutor {
     this.daemonStartId = daemonStartId;
     this.startRecords = records;
     this.activations = activations;
-    this.runner = new OperationRunner(agents, records);
+    this.timeouts = new ImpliedTimeouts(agents, advisor);
+    this.runner = new OperationRunner(timeouts, records);
     this.eventLoop = eventLoop;
     this.resultListener = resultListener;
     this.operationLog = operationLog;
@@ -128,7 +132,7 @@ public final class OperationExecutor {
     this.foreignStarts = new ForeignStartDetector(units, eventLoop, this::reportForeignStart);
     this.monitors =
         new AssignedMonitors(
-            agents,
+            timeouts,
             monitors,
             eventLoop,
             this::addMonitorResult,
@@ -199,6 +203,7 @@ public final class OperationExecutor {
     List<OperationAssignment> running = new ArrayList<>();
     queues.values().forEach(queue -> running.addAll(queue.assignments()));
     running.addAll(monitors.withoutResult());
+    running.replaceAll(timeouts::applyTo);
     return running;
   }
 
@@ -275,6 +280,7 @@ public final class OperationExecutor {
     } else if (entry.task() == Task.DELETE) {
       monitors.removeAll(resource);
       processExits.forget(resource);
+      timeouts.forget(resource);
       activations.forget(resource);
       foreignStarts.operationAssigned(assignment);
       addResult(false, assignment, OperationResult.exited(0));

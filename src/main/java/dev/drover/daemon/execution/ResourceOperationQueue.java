@@ -152,7 +152,8 @@ final class ResourceOperationQueue {
         Duration.ofMillis(call.timeoutMs()),
         call.parameters(),
         meta,
-        Duration.ofMillis(call.delayMs()));
+        Duration.ofMillis(call.delayMs()),
+        call.mayTakeLonger());
   }
 
   /** Cancels the running operation and drops all others. */

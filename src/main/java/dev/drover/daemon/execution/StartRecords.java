@@ -129,7 +129,8 @@ public final class StartRecords {
         call.delayMs(),
         call.timeoutMs(),
         call.digest(),
-        call.operationParameters());
+        call.operationParameters(),
+        call.impliedTimeout());
   }
 
   /**

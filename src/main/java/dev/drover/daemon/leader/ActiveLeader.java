@@ -458,7 +458,8 @@ public final class ActiveLeader
             announceLeadership(report.node());
             return;
           }
-          operationDeadlines.reported(report.node(), dependencies.pauses().runningTime());
+          operationDeadlines.reported(
+              report.node(), report.runningOperations(), dependencies.pauses().runningTime());
           for (OperationReport result : report.unconfirmedResults()) {
             stateReplicator.includeResult(report.node(), result);
           }

@@ -44,7 +44,7 @@ public final class OperationDeadlines {
   private static final class Wait {
     private final OperationAssignment assignment;
     private final Instant since;
-    private final Instant deadline;
+    private Instant deadline;
     private Instant lastReport;
     private Instant nextQuestion;
     private Duration pause = FIRST_PAUSE;
@@ -52,12 +52,21 @@ public final class OperationDeadlines {
     private Wait(OperationAssignment assignment, Instant now) {
       this.assignment = assignment;
       this.since = now;
-      this.deadline =
-          now.plusMillis(assignment.call().delayMs())
-              .plusMillis(assignment.call().timeoutMs())
-              .plus(RESULT_TIME);
+      this.deadline = deadlineOf(assignment);
       this.lastReport = now;
       this.nextQuestion = now.plus(pause);
+    }
+
+    private Instant deadlineOf(OperationAssignment running) {
+      return since
+          .plusMillis(running.call().delayMs())
+          .plusMillis(running.call().timeoutMs())
+          .plus(RESULT_TIME);
+    }
+
+    /** Adopts the timeout with which the node runs the operation, if that is longer. */
+    private void extendTo(OperationAssignment running) {
+      deadline = Collections.max(List.of(deadline, deadlineOf(running)));
     }
   }
 
@@ -80,6 +89,7 @@ public final class OperationDeadlines {
       Wait wait =
           Objects.requireNonNullElseGet(
               waits.getOrDefault(node, Map.of()).get(key), () -> new Wait(assignment, now));
+      wait.extendTo(assignment);
       next.computeIfAbsent(node, first -> new LinkedHashMap<>()).put(key, wait);
       if (now.isAfter(wait.deadline) && now.isAfter(wait.lastReport.plus(maxSilence))) {
         outcome.expired().add(assignment);
@@ -99,9 +109,16 @@ public final class OperationDeadlines {
     return !overdue(now).isEmpty();
   }
 
-  /** Handles the report of a node, which shows that its operations are not forgotten. */
-  void reported(String node, Instant now) {
-    waits.getOrDefault(node, Map.of()).values().forEach(wait -> wait.lastReport = now);
+  /**
+   * Handles the report of a node, which shows that its operations are not forgotten.
+   *
+   * @param running its operations, with the timeouts that they have there
+   */
+  void reported(String node, List<OperationAssignment> running, Instant now) {
+    for (Wait wait : waits.getOrDefault(node, Map.of()).values()) {
+      wait.lastReport = now;
+      running.stream().filter(wait.assignment::isSameOperation).forEach(wait::extendTo);
+    }
   }
 
   /** Returns the operations that were overdue at the last check. */

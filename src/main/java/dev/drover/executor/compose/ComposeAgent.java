@@ -11,6 +11,9 @@ import dev.drover.model.task.Task;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -33,6 +36,8 @@ public final class ComposeAgent implements ResourceAgent {
       Stream.of("/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin")
           .map(Path::of)
           .toList();
+
+  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
 
   private final ContainerEngine engine;
   private final Path stateFolder;
@@ -119,6 +124,77 @@ public final class ComposeAgent implements ResourceAgent {
     return operation;
   }
 
+  /**
+   * Checks whether a monitor would find a resource active, without changing anything. The engine is
+   * asked only if it runs a container, because a question could start it through its socket.
+   *
+   * @return false if that is unknown
+   */
+  public CompletableFuture<Boolean> isActive(AgentCall call) {
+    return query(
+        call,
+        false,
+        (operation, answer) -> {
+          ComposeProject project = operation.project();
+          if (!hasContainerProcess.test(project.runtime())) {
+            answer.accept(false);
+            return;
+          }
+          ServiceClaim claim = new ServiceClaim(stateFolder, project, call.resource());
+          ComposeContainer.list(
+              operation,
+              containers -> answer.accept(isActive(project, claim, containers)),
+              operation::fail);
+        });
+  }
+
+  /** Returns the time that the containers of a project may take to stop; empty if unknown. */
+  public CompletableFuture<Optional<Duration>> findStopTime(AgentCall call) {
+    return query(
+        call,
+        Optional.empty(),
+        (operation, answer) ->
+            ComposeContainer.list(
+                operation,
+                containers ->
+                    GracePeriods.find(
+                        operation,
+                        containers,
+                        found -> answer.accept(found.map(GracePeriods::total))),
+                operation::fail));
+  }
+
+  /** Runs commands that only read, and gives a default if one of them fails. */
+  private <T> CompletableFuture<T> query(
+      AgentCall call, T ifUnknown, BiConsumer<ComposeOperation, Consumer<T>> commands) {
+    CompletableFuture<T> answer = new CompletableFuture<>();
+    ComposeProject project;
+    try {
+      project = ComposeProject.fromParameters(call);
+    } catch (IllegalArgumentException reportedByOperations) {
+      return CompletableFuture.completedFuture(ifUnknown);
+    }
+    Path program = engine.findProgram(project.runtime());
+    if (program == null) {
+      return CompletableFuture.completedFuture(ifUnknown);
+    }
+    AgentCall brief = call.withTimeout(QUERY_TIMEOUT);
+    commands.accept(
+        new ComposeOperation(
+            engine, program, project, brief, failure -> answer.complete(ifUnknown)),
+        answer::complete);
+    return answer;
+  }
+
+  private static boolean isActive(
+      ComposeProject project, ServiceClaim claim, List<ComposeContainer> containers) {
+    // If the services have exited, their dependencies may still need a stop.
+    List<String> ownServices = claim.isProjectShared(containers) ? project.services() : List.of();
+    return !ProjectHealth.containersOf(project.services(), containers).isEmpty()
+        && ProjectHealth.containersOf(ownServices, containers).stream()
+            .anyMatch(ComposeContainer::isActive);
+  }
+
   private Consumer<String> whenEngineFails(
       ComposeProject project, ComposeOperation operation, int exitCodeIfStopped) {
     return reason -> {
@@ -136,13 +212,7 @@ public final class ComposeAgent implements ResourceAgent {
       List<ComposeContainer> containers,
       boolean isProbe,
       ComposeOperation operation) {
-    // If the services have exited, their dependencies may still need a stop.
-    List<String> ownServices = claim.isProjectShared(containers) ? project.services() : List.of();
-    boolean isActive =
-        !ProjectHealth.containersOf(project.services(), containers).isEmpty()
-            && ProjectHealth.containersOf(ownServices, containers).stream()
-                .anyMatch(ComposeContainer::isActive);
-    if (isActive) {
+    if (isActive(project, claim, containers)) {
       claim.record();
       ProjectHealth.findServices(
           operation, services -> ProjectHealth.report(services, containers, operation));

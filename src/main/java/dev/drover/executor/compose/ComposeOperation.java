@@ -113,6 +113,10 @@ final class ComposeOperation implements RunningCall {
     finish(AgentResult.notInstalled(reason));
   }
 
+  boolean isTimeoutImplied() {
+    return call.isTimeoutImplied();
+  }
+
   Duration remaining() {
     return call.timeout().minus(elapsed());
   }

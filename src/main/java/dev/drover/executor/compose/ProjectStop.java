@@ -7,6 +7,7 @@ import dev.drover.model.status.OcfExitCode;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stops and removes the containers of a resource.
@@ -23,6 +24,9 @@ final class ProjectStop {
 
   /** Receives the reason if the engine cannot list the containers. */
   private final Consumer<String> whenEngineFails;
+
+  /** The project's own periods; null if a timeout is stated, or if they are unknown. */
+  private volatile @Nullable GracePeriods periods;
 
   ProjectStop(
       ComposeProject project,
@@ -42,10 +46,24 @@ final class ProjectStop {
           List<String> services = claim.releaseForStop(containers);
           ComposeProgram.find(
               operation,
-              compose -> stopWithCompose(compose, services),
-              reason -> stopWithEngine(services));
+              compose -> withGracePeriods(containers, () -> stopWithCompose(compose, services)),
+              reason -> withGracePeriods(containers, () -> stopWithEngine(services)));
         },
         whenEngineFails);
+  }
+
+  private void withGracePeriods(List<ComposeContainer> containers, Runnable next) {
+    if (!operation.isTimeoutImplied()) {
+      next.run();
+      return;
+    }
+    GracePeriods.find(
+        operation,
+        containers,
+        found -> {
+          periods = found.orElse(null);
+          next.run();
+        });
   }
 
   /** Stops some services, or the whole project if none is given. */
@@ -119,8 +137,15 @@ final class ProjectStop {
         whenEngineFails);
   }
 
-  /** Returns half of the remaining seconds, so that dependent containers can stop in turn. */
+  /**
+   * Returns the seconds that a container gets: the project's own if there is time for them, or else
+   * half of the remaining ones, so that dependent containers can stop in turn.
+   */
   private String gracePeriod() {
+    GracePeriods own = periods;
+    if (own != null && own.total().compareTo(operation.remaining()) < 0) {
+      return Long.toString(own.longest().toSeconds());
+    }
     return Long.toString(Math.max(1, Math.round(operation.remaining().toMillis() / 2000.0)));
   }
 }

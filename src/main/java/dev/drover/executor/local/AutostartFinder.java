@@ -10,6 +10,9 @@ import dev.drover.executor.systemd.UnitStarterFinder;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.Autostarts;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +24,14 @@ import java.util.function.Consumer;
 /** Finds the units and Compose projects that this machine starts by itself. */
 public final class AutostartFinder {
   private final ProgramRunner programRunner;
+  private final Path initScriptFolder;
   private final EnabledUnitFinder units;
   private final UnitStarterFinder starters;
   private final RestartedProjectFinder projects;
 
   /** Creates a finder that looks for docker in the usual directories. */
-  public AutostartFinder(ProgramRunner programRunner) {
+  public AutostartFinder(ProgramRunner programRunner, Path initScriptFolder) {
+    this.initScriptFolder = initScriptFolder;
     this.programRunner = programRunner;
     units = new EnabledUnitFinder(programRunner);
     starters = new UnitStarterFinder(programRunner);
@@ -47,7 +52,7 @@ public final class AutostartFinder {
   }
 
   /** Returns whether a service is a unit. The name of a project contains no dot. */
-  private static boolean isUnit(String service) {
+  public static boolean isUnit(String service) {
     return service.contains(".");
   }
 
@@ -104,8 +109,17 @@ public final class AutostartFinder {
                         enabled,
                         found ->
                             whenFound.accept(
-                                found.map(all -> new Autostarts(List.copyOf(enabled), all)))),
+                                found.map(all -> new Autostarts(withInitScripts(enabled), all)))),
                 () -> whenFound.accept(Optional.empty())));
+  }
+
+  private List<String> withInitScripts(Set<String> enabled) {
+    List<String> entries = new ArrayList<>(enabled);
+    enabled.stream()
+        .filter(
+            unit -> Files.exists(initScriptFolder.resolve(unit.replaceFirst("\\.service$", ""))))
+        .forEach(unit -> entries.add(Autostarts.initScriptOf(unit)));
+    return entries;
   }
 
   /** Asks how units are defined: see {@link UnitDefinitions#query}. */

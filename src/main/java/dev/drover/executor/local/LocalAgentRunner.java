@@ -12,10 +12,12 @@ import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.ResourceAgent.RunningCall;
 import dev.drover.executor.SerialResourceAgent;
 import dev.drover.executor.ServiceAgent;
+import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitName;
 import dev.drover.executor.UnitWatch;
 import dev.drover.executor.check.RequestAgent;
 import dev.drover.executor.compose.ComposeAgent;
+import dev.drover.executor.compose.StoppedProjectWatch;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRegistry;
@@ -33,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -65,6 +68,9 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
   private final EndpointClient endpoints = new EndpointClient();
   private final SystemdAgent systemdAgent;
   private final LsbAgent initScripts;
+  private final StoppedProjectWatch stoppedProjects;
+  private final ComposeAgent projectQueries;
+  private final OcfAgent ocfQueries;
   private final Map<String, ResourceAgent> checkAgents;
   private final Map<String, ResourceAgent> stopAgents;
   private final Map<String, ResourceAgent> monitorAgents;
@@ -124,6 +130,11 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
         };
     LocalProgramRunner monitorPrograms = new LocalProgramRunner(limits);
     initScripts = new LsbAgent(initScriptFolder, monitorPrograms, unitsOfScripts);
+    LocalProgramRunner queryPrograms = new LocalProgramRunner(limits);
+    supervisors.add(queryPrograms);
+    projectQueries = new ComposeAgent(ComposeAgent.DEFAULT_FOLDERS, queryPrograms);
+    ocfQueries = new OcfAgent(ocfRoot, toolCheck, queryPrograms, reloadSupportCache);
+    stoppedProjects = new StoppedProjectWatch(projectQueries, StoppedProjectWatch.INTERVAL);
     stopAgents = createAgents.apply(new LocalProgramRunner(limits, registry));
     monitorAgents = createAgents.apply(monitorPrograms);
     checkAgents = createAgents.apply(new LocalProgramRunner(limits));
@@ -190,8 +201,25 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
     systemdAgent.guardContainers(units, fileThread, whenEnded);
   }
 
+  /** See {@link SystemdAgent#permitRunning}. */
+  public CompletableFuture<Void> permitRunning(List<String> units) {
+    return systemdAgent.permitRunning(units);
+  }
+
+  /**
+   * Returns what asks the units, projects and agents of this machine for their timeouts.
+   *
+   * @param stopWithin how long a shutdown waits for the resources; zero if it does not
+   */
+  public TimeoutAdvisor timeoutAdvisor(Duration stopWithin) {
+    return new LocalTimeoutAdvisor(systemdAgent, projectQueries, ocfQueries, stopWithin);
+  }
+
   /** Implements {@link UnitWatch}. */
   public RunningCall watchUnit(AgentCall call, Runnable whenStarted) {
+    if (call.agent().isComposeProject()) {
+      return stoppedProjects.watch(call, whenStarted);
+    }
     return unitOf(call.agent()).map(unit -> systemdAgent.watch(unit, whenStarted)).orElse(() -> {});
   }
 
@@ -200,6 +228,7 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
   public void close() {
     supervisors.forEach(LocalProgramRunner::cancelAll);
     supervisors.forEach(LocalProgramRunner::close);
+    stoppedProjects.close();
     systemdAgent.close();
     endpoints.close();
   }

@@ -65,7 +65,7 @@ final class ContainerGuards {
         .map(
             each ->
                 ("`%s` is stopped, but its container `%s` runs; stop that container at once, or if"
-                        + " another resource runs it, set the option there too")
+                        + " another resource runs it, guard that one too")
                     .formatted(each.unit(), each.container().name()))
         .sorted();
   }

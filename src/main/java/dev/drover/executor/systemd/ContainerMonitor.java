@@ -24,8 +24,14 @@ final class ContainerMonitor {
 
   private final Map<String, Known> knownByUnit = new HashMap<>();
 
-  /** Describes a dead container. Fails if the engine gives no answer. */
-  CompletableFuture<Optional<String>> findDead(UnitLaunches launches, ServiceState service) {
+  /**
+   * Describes a dead container. Fails if the engine gives no answer.
+   *
+   * @param countsUnseen whether a container counts that was never seen running. Under an implied
+   *     guard it does not, because the service may have been accepted without it for long
+   */
+  CompletableFuture<Optional<String>> findDead(
+      UnitLaunches launches, ServiceState service, boolean countsUnseen) {
     String unit = service.status().name;
     Known known = knownByUnit.get(unit);
     if (known != null && known.stateChange == service.lastStateChange()) {
@@ -45,13 +51,14 @@ final class ContainerMonitor {
         .list()
         .thenApply(
             all -> {
-              List<Launched> own =
+              List<Launched> started =
                   all.stream()
                       .filter(each -> keepsRunning(each.launch(), service))
                       .map(each -> selectOwn(each, service.startTime()))
                       .toList();
+              List<Launched> own = countsUnseen ? started : selectActive(started);
               // An attached client may still be creating or starting its containers.
-              if (own.isEmpty()
+              if (started.isEmpty()
                   || !service.hasMainProcess()
                   || hasStartedAll(all, service.startTime())) {
                 knownByUnit.put(unit, new Known(service.lastStateChange(), own));
@@ -66,6 +73,13 @@ final class ContainerMonitor {
     return known != null
         && containersOf(known.launched).stream().anyMatch(Container::isActive)
         && !ContainerProcesses.exist("docker");
+  }
+
+  private static List<Launched> selectActive(List<Launched> all) {
+    return all.stream()
+        .map(each -> each.with(each.containers().stream().filter(Container::isActive).toList()))
+        .filter(each -> !each.containers().isEmpty())
+        .toList();
   }
 
   private static boolean hasStartedAll(List<Launched> all, Instant start) {

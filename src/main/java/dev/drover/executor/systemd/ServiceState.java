@@ -367,7 +367,7 @@ record ServiceState(
     return variant == null ? null : variant.getValue();
   }
 
-  private long number(String name) {
+  long number(String name) {
     return property(name) instanceof Number number ? number.longValue() : 0;
   }
 

@@ -6,16 +6,22 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the starts of this process pass the {@link UnitGuards}.
+ * Lets starts pass the {@link UnitGuards}. A reboot removes all permits.
  *
- * <p>A permit exists only during a start. It is a link to the calling thread's directory in {@code
- * /proc}, so it becomes invalid at once if the process is killed.
+ * <p>A <em>one-time</em> permit passes any guard, and exists only during a start by this process.
+ * It is a link to the calling thread's directory in {@code /proc}, so it becomes invalid at once if
+ * the process is killed.
+ *
+ * <p>A <em>standing</em> permit passes only the default guard, and outlasts the daemon. It exists
+ * while this node holds the claim, so it must be revoked before any result that ends the claim.
  */
 final class StartPermits {
   private static final Path OWN_THREAD = Path.of("/proc/thread-self");
   private static final String FILE_NAME = "drover-permit";
+  private static final String STANDING_FILE_NAME = "drover-claim";
 
   private final @Nullable Path folder;
+  private final UnitDropIns files;
 
   /**
    * Creates an instance for a directory.
@@ -24,11 +30,16 @@ final class StartPermits {
    */
   StartPermits(@Nullable Path folder) {
     this.folder = folder;
+    this.files = new UnitDropIns(folder);
   }
 
   /** Returns the permit of a unit. systemd ignores it, because it is no {@code .conf} file. */
   static Path fileOf(Path folder, String unit) {
     return folder.resolve(unit + ".d").resolve(FILE_NAME);
+  }
+
+  static Path standingFileOf(Path folder, String unit) {
+    return fileOf(folder, unit).resolveSibling(STANDING_FILE_NAME);
   }
 
   static boolean isPermit(String path) {
@@ -58,5 +69,14 @@ final class StartPermits {
     } catch (IOException unwritable) {
       // Then no permit was created either.
     }
+  }
+
+  void grantStanding(String unit) {
+    files.writeNote(unit, STANDING_FILE_NAME, "");
+  }
+
+  /** Removes a standing permit, and returns whether it existed. */
+  boolean revokeStanding(String unit) {
+    return files.removeNote(unit, STANDING_FILE_NAME);
   }
 }

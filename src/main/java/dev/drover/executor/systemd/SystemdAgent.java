@@ -9,6 +9,7 @@ import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,10 +17,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +36,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A start, stop or reload is a systemd job. When systemd signals its end, the unit's state
  * decides the result. A monitor gives exit code 0 if the unit is active or reloading, and 7 if it
  * is inactive or failed, but 1 if its {@link UnitStopCheck} leaves a doubt. It waits while the unit
- * is activating or deactivating, or has a queued start that no guard will refuse. A missing unit
- * gives exit code 5 with status 7 (not installed), but can be stopped.
+ * is activating or deactivating, or has a queued start that no guard will refuse, and for a while
+ * after {@linkplain OperatorRestarts an operator's stop}. A missing unit gives exit code 5 with
+ * status 7 (not installed), but can be stopped.
  *
  * <p>If D-Bus or systemd is unreachable for too long, the result is exit code 1 with status 4
  * (error). A timeout or a cancellation cancels the job, but does not revert its effects.
@@ -51,6 +56,8 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
 
   /** The directory for drop-ins that a reboot removes. */
   public static final Path DROP_IN_FOLDER = Path.of("/run/systemd/system");
+
+  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
 
   /** The maximum number of operations at a time. */
   private static final int MAX_OPERATIONS = 1000;
@@ -74,12 +81,22 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
    * @param dropInFolder such as {@link #DROP_IN_FOLDER}; null if units must not be changed
    */
   public SystemdAgent(String address, Duration reconnectTimeout, @Nullable Path dropInFolder) {
+    this(address, reconnectTimeout, dropInFolder, UnitGuards.FOLDER);
+  }
+
+  SystemdAgent(
+      String address, Duration reconnectTimeout, @Nullable Path dropInFolder, Path guardFolder) {
     agentThread = new ScheduledThreadPoolExecutor(1, DaemonThreads.named("systemd"));
     agentThread.setRemoveOnCancelPolicy(true);
     PendingJobs jobs = new PendingJobs();
     bus = new BusConnector(address, task -> onAgentThread(task), jobs::jobRemoved);
     stoppedUnits = new StoppedUnitWatch(bus, agentThread);
-    bus.onJobChange(stoppedUnits::jobChanged);
+    OperatorRestarts restarts = new OperatorRestarts();
+    bus.onJobChange(
+        unit -> {
+          stoppedUnits.jobChanged(unit);
+          restarts.jobChanged(unit);
+        });
     UnitDropIns dropIns = new UnitDropIns(dropInFolder);
     sharedState =
         new UnitOperation.SharedState(
@@ -89,6 +106,8 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
             reconnectTimeout,
             dropIns,
             new StartPermits(dropInFolder),
+            guardFolder,
+            restarts,
             new UnitRuns(dropIns),
             new ContainerMonitor(),
             this,
@@ -124,6 +143,57 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
   public RunningCall watch(String unit, Runnable whenStarted) {
     onAgentThread(() -> stoppedUnits.add(unit, whenStarted));
     return () -> onAgentThread(() -> stoppedUnits.remove(unit, whenStarted));
+  }
+
+  /**
+   * Gives a standing permit to those of some units that run here and are not being stopped. That
+   * must precede their guards, or a restart would leave them stopped.
+   *
+   * @param units full and valid names
+   * @return fails if systemd does not answer
+   */
+  public CompletableFuture<Void> permitRunning(List<String> units) {
+    if (units.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return query(connection -> connection.requestStatuses(units))
+        .thenAcceptAsync(
+            states -> {
+              for (int i = 0; i < states.size(); i++) {
+                if (states.get(i).isRunning() && !isBeingStopped(units.get(i))) {
+                  sharedState.permits().grantStanding(units.get(i));
+                }
+              }
+            },
+            agentThread);
+  }
+
+  private boolean isBeingStopped(String unit) {
+    return runningOperations.stream()
+        .anyMatch(each -> each instanceof UnitStopOperation && each.unit.equals(unit));
+  }
+
+  /**
+   * Returns the time that systemd allows a task of a unit.
+   *
+   * @param unit a full and valid name
+   * @param unlimited replaces a time without a limit
+   * @return empty if the unit does not say; fails if systemd does not answer
+   */
+  public CompletableFuture<Optional<Duration>> findTimeout(
+      String unit, TaskName task, Duration unlimited) {
+    return query(
+            connection -> connection.requestStatus(unit).thenCompose(connection::requestSettings))
+        .thenApply(service -> new UnitTimeouts(service, unlimited).of(task));
+  }
+
+  private <T> CompletableFuture<T> query(
+      Function<SystemdConnection, CompletableFuture<T>> request) {
+    CompletableFuture<CompletableFuture<SystemdConnection>> connecting = new CompletableFuture<>();
+    onAgentThread(() -> connecting.complete(bus.connection()));
+    return connecting
+        .thenCompose(connection -> connection.thenComposeAsync(request, agentThread))
+        .orTimeout(QUERY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /**

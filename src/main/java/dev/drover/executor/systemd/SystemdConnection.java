@@ -111,6 +111,21 @@ final class SystemdConnection {
     return call(manager, "listUnitsFiltered", List.of("deactivating"));
   }
 
+  /** Requests all properties of a unit of any type, without its processes. */
+  CompletableFuture<ServiceState> requestSettings(UnitStatus status) {
+    try {
+      CompletableFuture<Map<String, Variant<?>>> properties =
+          call(
+              connection.getRemoteObject(
+                  SystemdManager.BUS_NAME, status.path.getPath(), Properties.class),
+              "GetAll",
+              ALL_INTERFACES);
+      return properties.thenApply(values -> new ServiceState(status, values, List.of()));
+    } catch (DBusException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
   CompletableFuture<ServiceState> requestServiceState(UnitStatus status) {
     boolean isService = status.name.endsWith(".service");
     try {

@@ -149,6 +149,11 @@ final class UnitDropIns {
     writeFile(fileOf(unit, name), text);
   }
 
+  /** Deletes a note, and returns whether it existed. */
+  boolean removeNote(String unit, String name) {
+    return deleteFile(fileOf(unit, name));
+  }
+
   /** Returns the directory of all drop-ins. */
   Path requireFolder() throws IOException {
     if (folder == null) {

@@ -4,6 +4,7 @@ import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.format.DurableFiles;
+import dev.drover.model.guard.StartGuard;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -36,14 +38,13 @@ public final class UnitGuards {
    */
   public static final String FILE_NAME = "zz-drover-guard.conf";
 
-  private static final String TEXT =
-      """
-      # Made by Drover, because the resource %s has the option `x-drover-refuse-foreign-starts`.
-      # Only Drover can start this unit: it may be running on another node.
-      # To remove this file: drover resource unguard %s
-      [Unit]
-      AssertPathExists=|%s
-      """;
+  /** Why a unit is guarded, and how. */
+  public record Guard(String resource, StartGuard kind) {
+    /** Returns the guard that applies if two resources name the same unit. */
+    public Guard stricter(Guard other) {
+      return other.kind.compareTo(kind) > 0 ? other : this;
+    }
+  }
 
   private static final Duration RELOAD_TIMEOUT = Duration.ofSeconds(30);
 
@@ -77,18 +78,26 @@ public final class UnitGuards {
   /**
    * Guards these units and no others, and makes sure that systemd applies the guards.
    *
-   * @param resources the names of the resources by the full names of their units
+   * @param resources the guards by the full names of their units
    */
-  public void replaceAll(Map<String, String> resources) throws IOException {
+  public void replaceAll(Map<String, Guard> resources) throws IOException {
     boolean hasChanged = false;
     for (String unit : list()) {
       if (!resources.containsKey(unit)) {
-        delete(unit);
+        delete(fileOf(unit));
         hasChanged = true;
       }
     }
-    for (Map.Entry<String, String> each : resources.entrySet()) {
-      hasChanged |= write(each.getKey(), each.getValue());
+    for (Map.Entry<String, Guard> each : resources.entrySet()) {
+      String unit = each.getKey();
+      Guard guard = each.getValue();
+      hasChanged |= write(fileOf(unit), GuardFiles.dropIn(unit, guard.resource(), guard.kind()));
+      hasChanged |= write(explainerOf(guard.kind()), GuardFiles.explainer(guard.kind()));
+    }
+    if (resources.isEmpty()) {
+      for (StartGuard kind : StartGuard.values()) {
+        delete(explainerOf(kind));
+      }
     }
     Map<String, UnitProperties> loaded = hasChanged ? Map.of() : showLoaded(resources.keySet());
     // A reload without need would make systemd forget failed stop commands.
@@ -109,25 +118,31 @@ public final class UnitGuards {
 
   /** Removes the guard of a unit. */
   public void remove(String unit) throws IOException {
-    delete(unit);
+    delete(fileOf(unit));
     reloadSystemd();
   }
 
-  /** Checks whether this machine has a guard for a unit. */
-  static boolean exists(String unit) {
-    return Files.exists(FOLDER.resolve(unit + ".d").resolve(FILE_NAME));
+  /** Returns the kind of a unit's guard in a directory; empty if it has none. */
+  static Optional<StartGuard> find(Path folder, String unit) {
+    try {
+      Path file = folder.resolve(unit + ".d").resolve(FILE_NAME);
+      return Optional.of(GuardFiles.kindOf(Files.readString(file)));
+    } catch (IOException missing) {
+      return Optional.empty();
+    }
+  }
+
+  private Path explainerOf(StartGuard kind) {
+    return folder.resolve(GuardFiles.explainerName(kind));
   }
 
   private Path fileOf(String unit) {
     return folder.resolve(unit + ".d").resolve(FILE_NAME);
   }
 
-  /** Writes a guard, and returns whether it has changed. */
-  private boolean write(String unit, String resource) throws IOException {
-    Path permit = StartPermits.fileOf(SystemdAgent.DROP_IN_FOLDER, unit);
-    String text = TEXT.formatted(resource, unit, permit);
-    Path file = fileOf(unit);
-    Path directory = folder.resolve(unit + ".d");
+  /** Writes a file, and returns whether it has changed. */
+  private boolean write(Path file, String text) throws IOException {
+    Path directory = Objects.requireNonNull(file.getParent());
     try {
       if (Files.exists(file) && Files.readString(file).equals(text)) {
         return false;
@@ -145,12 +160,13 @@ public final class UnitGuards {
     }
   }
 
-  private void delete(String unit) throws IOException {
+  private static void delete(Path file) throws IOException {
     try {
-      DurableFiles.delete(fileOf(unit));
+      if (Files.exists(file)) {
+        DurableFiles.delete(file);
+      }
     } catch (IOException failure) {
-      throw new IOException(
-          "cannot remove `%s`: %s".formatted(fileOf(unit), reasonOf(failure)), failure);
+      throw new IOException("cannot remove `%s`: %s".formatted(file, reasonOf(failure)), failure);
     }
   }
 

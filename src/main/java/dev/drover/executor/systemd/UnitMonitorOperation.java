@@ -2,12 +2,22 @@ package dev.drover.executor.systemd;
 
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
+import dev.drover.model.guard.StartGuard;
 import dev.drover.model.status.OcfExitCode;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Checks whether a unit runs, and waits while it changes state. */
 final class UnitMonitorOperation extends UnitOperation {
+  /** What a monitor needs of its timeout to report a unit that stays stopped. */
+  private static final Duration REPORT_TIME = Duration.ofSeconds(3);
+
+  /** When this operation first found the unit stopped by a job; null if it has not. */
+  private @Nullable Duration stoppedAt;
+
+  private boolean wasRestarted;
 
   UnitMonitorOperation(
       SharedState sharedState, AgentCall call, String unit, Consumer<AgentResult> whenEnded) {
@@ -41,16 +51,35 @@ final class UnitMonitorOperation extends UnitOperation {
       finish(conflict.get());
     } else if (service.status().isRunning()) {
       shared.runs().observe(unit, service);
+      if (!call.interval().isZero() && hasGuard(StartGuard.DEFAULT)) {
+        wasRestarted = shared.restarts().observeRunning(unit, service);
+      }
       checkContainers(connection, service);
     } else if (service.status().awaitsStart() && !service.isStartRefusedByGuard()) {
       noteProgress(
           service.status().describe()
               + ", but its start is queued; hint: see `systemctl list-jobs`");
       checkLater();
+    } else if (mayBeStartedAgain()) {
+      checkLater();
     } else {
       new UnitStopCheck(this, service)
           .findDoubt(connection, doubt -> handleStoppedUnit(service.status(), doubt));
     }
+  }
+
+  /** Whether someone has just stopped the unit, and this node still lets them start it. */
+  private boolean mayBeStartedAgain() {
+    if (call.interval().isZero()
+        || !shared.restarts().hasHadJob(unit)
+        || !hasGuard(StartGuard.DEFAULT)) {
+      return false;
+    }
+    if (stoppedAt == null) {
+      stoppedAt = elapsed();
+    }
+    return elapsed().minus(stoppedAt).compareTo(OperatorRestarts.MAX_PAUSE) < 0
+        && remainingTime().compareTo(REPORT_TIME) > 0;
   }
 
   private boolean checksContainers() {
@@ -67,7 +96,10 @@ final class UnitMonitorOperation extends UnitOperation {
     }
     schedule(remainingTime().toMillis() * 3 / 4, () -> handleRunningUnit(connection));
     handleOnAgentThread(
-        shared.containers().findDead(new UnitLaunches(this, connection, service), service),
+        shared
+            .containers()
+            .findDead(
+                new UnitLaunches(this, connection, service), service, hasGuard(StartGuard.STATED)),
         (dead, cause) -> {
           if (cause == null && dead.isPresent()) {
             finishWithExitCode(
@@ -85,6 +117,10 @@ final class UnitMonitorOperation extends UnitOperation {
   private void handleStoppedUnit(UnitStatus status, Optional<String> doubt) {
     if (doubt.isPresent()) {
       finishWithExitCode(OcfExitCode.GENERIC_ERROR, doubt.get());
+    } else if (shared.permits().revokeStanding(unit)) {
+      // This result ends the claim, so it must have been true after the permit.
+      shared.restarts().forget(unit);
+      checkNow();
     } else if (status.isMissing()) {
       finish(AgentResult.notInstalled("the unit `%s` does not exist".formatted(unit)));
     } else {
@@ -93,9 +129,14 @@ final class UnitMonitorOperation extends UnitOperation {
     }
   }
 
-  /** A unit that Drover has not started gets its drop-in now. A probe must change nothing. */
+  /** A unit that Drover has not started gets its drop-in now, but not from a probe. */
   private void handleRunningUnit(SystemdConnection connection) {
-    Runnable succeed = () -> finishWithExitCode(OcfExitCode.OK, "");
+    if (hasGuard(StartGuard.DEFAULT)) {
+      shared.permits().grantStanding(unit);
+    }
+    Runnable succeed =
+        () ->
+            finish(AgentResult.completed(OcfExitCode.OK, "", elapsed()).withRestart(wasRestarted));
     if (!call.interval().isZero() && shared.dropIns().write(unit)) {
       handleResponse(
           connection, connection.reloadUnitFiles(), done -> succeed.run(), cause -> succeed.run());

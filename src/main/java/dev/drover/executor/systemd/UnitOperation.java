@@ -3,12 +3,16 @@ package dev.drover.executor.systemd;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
-import dev.drover.model.config.GuardedUnits;
 import dev.drover.model.config.StopWaiver;
 import dev.drover.model.fact.ValueParser;
+import dev.drover.model.guard.GuardedUnits;
+import dev.drover.model.guard.StartGuard;
 import dev.drover.model.signer.OtherSignerCodes;
+import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.status.OcfExitCode;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -67,12 +71,15 @@ abstract class UnitOperation {
       Duration reconnectTimeout,
       UnitDropIns dropIns,
       StartPermits permits,
+      Path guardFolder,
+      OperatorRestarts restarts,
       UnitRuns runs,
       ContainerMonitor containers,
       ResourceAgent agent,
       Consumer<UnitOperation> removeOperation) {}
 
   final void start() {
+    prepare();
     long milliseconds = call.timeout().toMillis();
     timeout = shared.agentThread.schedule(this::handleTimeout, milliseconds, TimeUnit.MILLISECONDS);
     connect();
@@ -94,13 +101,35 @@ abstract class UnitOperation {
   /** Cancels the operation's job, because its result is not needed any more. */
   abstract void cancelJob();
 
+  /** Does what must not depend on an answer of systemd. */
+  void prepare() {}
+
   /** Frees what the operation holds, before its result is reported. */
   void release() {}
 
   /** The guard's file may not be written yet, and the options of a monitor may be outdated. */
+  final Optional<StartGuard> findGuard() {
+    Map<String, String> options = call.metaAttributes();
+    String option = options.getOrDefault(GuardedUnits.OPTION, "");
+    if (ValueParser.isTrue(option)) {
+      return Optional.of(StartGuard.STATED);
+    }
+    boolean signsOnceStarted =
+        !options.getOrDefault(SignerConfig.MARGIN, "").isEmpty()
+            && !ValueParser.isTrue(options.getOrDefault("promotable", ""));
+    return UnitGuards.find(shared.guardFolder(), unit)
+        .or(
+            () ->
+                Optional.of(StartGuard.SIGNER)
+                    .filter(guard -> signsOnceStarted && !ValueParser.isFalse(option)));
+  }
+
   final boolean isGuarded() {
-    return ValueParser.isTrue(call.metaAttributes().getOrDefault(GuardedUnits.OPTION, ""))
-        || UnitGuards.exists(unit);
+    return findGuard().isPresent();
+  }
+
+  final boolean hasGuard(StartGuard kind) {
+    return findGuard().equals(Optional.of(kind));
   }
 
   final boolean isWaived(StopWaiver waiver) {

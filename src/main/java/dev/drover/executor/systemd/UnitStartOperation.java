@@ -3,6 +3,7 @@ package dev.drover.executor.systemd;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.systemd.SystemdConnection.UnitJobType;
+import dev.drover.model.guard.StartGuard;
 import dev.drover.model.status.OcfExitCode;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -50,7 +51,8 @@ final class UnitStartOperation extends UnitJobOperation {
       handleOnAgentThread(
           new UnitLaunches(this, connection, service).prepare(),
           (done, cause) -> {
-            if (cause == null) {
+            // `ContainerGuards` reports a policy that remains under the default guard.
+            if (cause == null || hasGuard(StartGuard.DEFAULT)) {
               queueStart(connection);
             } else {
               finish(AgentResult.error(describeUnprepared(cause), elapsed()));
@@ -123,6 +125,10 @@ final class UnitStartOperation extends UnitJobOperation {
     }
     shared.runs().observeStart(unit, service);
     UnitStatus status = service.status();
+    if (status.isRunning()) {
+      // Even without a guard, which may be on its way to this node.
+      shared.permits().grantStanding(unit);
+    }
     if (status.isRunning() && isGuarded() && UnitLaunches.existIn(service)) {
       // The unit's commands may have replaced the containers. `ContainerGuards` reports a failure.
       UnitLaunches launches = new UnitLaunches(this, connection, service);

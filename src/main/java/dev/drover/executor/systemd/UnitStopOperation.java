@@ -69,6 +69,12 @@ final class UnitStopOperation extends UnitJobOperation {
   }
 
   @Override
+  void prepare() {
+    shared.permits().revokeStanding(unit);
+    shared.restarts().forget(unit);
+  }
+
+  @Override
   void queueJob(SystemdConnection connection) {
     handleResponse(
         connection,

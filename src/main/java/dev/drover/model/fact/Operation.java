@@ -62,7 +62,12 @@ public record Operation(
     return OnFail.parse(option("on-fail")).orElse(null);
   }
 
-  /** The timeout in milliseconds; 20 000 if no positive timeout is configured. */
+  /** Whether a positive timeout is configured. Otherwise the node allows what the service needs. */
+  public boolean hasStatedTimeout() {
+    return millis("timeout") > 0;
+  }
+
+  /** The timeout in milliseconds; without a stated one 20 000, the least that a node allows. */
   public long timeoutMs() {
     long configured = millis("timeout");
     return configured > 0 ? configured : DEFAULT_TIMEOUT_MS;

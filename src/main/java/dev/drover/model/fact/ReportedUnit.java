@@ -17,6 +17,7 @@ import dev.drover.model.contract.Stage;
  * @param ignoresStopFailures whether it has stop commands, and each has the prefix {@code -}
  * @param killMode its {@code KillMode}; empty if the node's release does not report it
  * @param mainCommands the commands of its {@code ExecStart} alone
+ * @param guarded whether the configuration gives it a guard against foreign starts
  */
 @InputFact(from = Stage.VERIFY)
 public record ReportedUnit(
@@ -29,7 +30,34 @@ public record ReportedUnit(
     long stopTimeoutMs,
     boolean ignoresStopFailures,
     String killMode,
-    String mainCommands) {
+    String mainCommands,
+    boolean guarded) {
+
+  /** Describes a unit without a guard. */
+  public ReportedUnit(
+      String resource,
+      String nodeName,
+      String type,
+      boolean remainsAfterExit,
+      String startCommands,
+      String stopCommands,
+      long stopTimeoutMs,
+      boolean ignoresStopFailures,
+      String killMode,
+      String mainCommands) {
+    this(
+        resource,
+        nodeName,
+        type,
+        remainsAfterExit,
+        startCommands,
+        stopCommands,
+        stopTimeoutMs,
+        ignoresStopFailures,
+        killMode,
+        mainCommands,
+        false);
+  }
 
   /** Describes a unit that has only main commands, and whose {@code KillMode} is unknown. */
   public ReportedUnit(
@@ -72,6 +100,22 @@ public record ReportedUnit(
         stopCommands,
         stopTimeoutMs,
         false);
+  }
+
+  /** Returns this unit with or without a guard. */
+  public ReportedUnit withGuard(boolean isGuarded) {
+    return new ReportedUnit(
+        resource,
+        nodeName,
+        type,
+        remainsAfterExit,
+        startCommands,
+        stopCommands,
+        stopTimeoutMs,
+        ignoresStopFailures,
+        killMode,
+        mainCommands,
+        isGuarded);
   }
 
   /** Leaves out the commands, which may contain secrets. */

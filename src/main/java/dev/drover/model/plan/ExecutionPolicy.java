@@ -87,6 +87,11 @@ public record ExecutionPolicy(
    */
   public record UnmanagedResources(
       Set<String> nodes, Set<String> resources, Map<String, Set<String>> unwatched) {
+    /** Returns the primitives that are not probed on a node. */
+    public Set<String> unwatchedOn(String node) {
+      return unwatched.getOrDefault(node, Set.of());
+    }
+
     /** All resources are managed. */
     public static final UnmanagedResources NONE =
         new UnmanagedResources(Set.of(), Set.of(), Map.of());

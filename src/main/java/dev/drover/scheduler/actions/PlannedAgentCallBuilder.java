@@ -5,6 +5,7 @@ import dev.drover.model.config.ImpliedResourceOptions;
 import dev.drover.model.config.OperationOptions;
 import dev.drover.model.config.StopWaiver;
 import dev.drover.model.fact.CloneOptions;
+import dev.drover.model.fact.Operation;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.ClusterAssessment;
@@ -128,6 +129,8 @@ public final class PlannedAgentCallBuilder {
     values.putAll(input.parameters());
     Set<String> operationOnly = new TreeSet<>(input.operationParameters().keySet());
     operationOnly.removeAll(input.parameters().keySet());
+    Operation operation =
+        decisionInput.operations().findOrCreate(primitive, task, action.intervalMs());
     return new PlannedAgentCall(
         primitive.agent(),
         values,
@@ -135,7 +138,8 @@ public final class PlannedAgentCallBuilder {
         Long.parseLong(action.parameters().getOrDefault(Action.START_DELAY, "0")),
         Math.max(Long.parseLong(timeout), timeoutOfReplacedAgent(primitive, task, node)),
         ParameterDigests.digest(input, action.intervalMs()),
-        operationOnly);
+        operationOnly,
+        operation.hasStatedTimeout() ? null : true);
   }
 
   /** Returns the time that a task had before the resource got another agent; 0 if it has not. */

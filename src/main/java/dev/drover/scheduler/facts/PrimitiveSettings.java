@@ -64,7 +64,9 @@ public final class PrimitiveSettings {
   private Map<String, String> optionsToKeep(PrimitiveDefinition primitive, TaskName task) {
     Operation operation = operations.findOrCreate(primitive, task, 0);
     Map<String, String> options = new HashMap<>(operation.options());
-    options.put(OperationOptions.TIMEOUT, operation.timeoutMs() + "ms");
+    // Zero keeps the timeout implied, even if a default is stated later.
+    long timeoutMs = operation.hasStatedTimeout() ? operation.timeoutMs() : 0;
+    options.put(OperationOptions.TIMEOUT, timeoutMs + "ms");
     // Whether a failed demotion may be ignored depends on options that are not kept.
     if (task == Task.DEMOTE && operation.onFail() == OnFail.IGNORE) {
       options.remove(OperationOptions.ON_FAIL);

@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.model.Role;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Notification;
@@ -57,7 +58,9 @@ public final class SimulatedAgents {
           delay.plus(DEFAULT_DURATION),
           () -> fault.orElseGet(() -> applyOperation(started, entry, node)));
     }
-    Duration timeout = Duration.ofMillis(call.timeoutMs());
+    Duration assumed =
+        call.mayTakeLonger() ? TimeoutAdvisor.assume(call.agent(), entry.task()) : Duration.ZERO;
+    Duration timeout = Duration.ofMillis(Math.max(call.timeoutMs(), assumed.toMillis()));
     return SimulatedPostgresqlAgent.findStallLimit(
             call.agent(), entry.task(), call.parameters(), timeout)
         .map(limit -> new SimulatedOperation(delay.plus(limit), () -> STALLED))

@@ -3,7 +3,6 @@ package dev.drover.verification.settings;
 import dev.drover.model.AgentId;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.config.GuardedUnits;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
@@ -11,6 +10,7 @@ import dev.drover.model.fact.Finding;
 import dev.drover.model.fact.Finding.Severity;
 import dev.drover.model.fact.Finding.SubjectKind;
 import dev.drover.model.fact.ValueParser;
+import dev.drover.model.guard.GuardedUnits;
 import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
@@ -90,7 +90,7 @@ final class GuardCheck {
 
   /** Finds the nodes that have reported a guard as missing or ineffective. */
   static Stream<Finding> checkNodes(ClusterState state) {
-    if (GuardedUnits.of(state.configuration()).isEmpty()) {
+    if (GuardedUnits.of(state.configuration()).isEmpty() && !hasProject(state.configuration())) {
       return Stream.empty();
     }
     return state.status().nodes().stream()
@@ -100,9 +100,16 @@ final class GuardCheck {
                 unguarded(
                         SubjectKind.NODE,
                         node.name(),
-                        "it cannot apply `%s` (%s)"
-                            .formatted(GuardedUnits.OPTION, node.get(NodeFlag.START_GUARD_FAILURE)))
+                        "it cannot prevent foreign starts (%s)"
+                            .formatted(node.get(NodeFlag.START_GUARD_FAILURE)))
                     .withRemedy("remove that cause; the node tries again within a minute"));
+  }
+
+  private static boolean hasProject(Configuration configuration) {
+    return configuration
+        .allResources()
+        .flatMap(resource -> Stream.ofNullable(resource.agent()))
+        .anyMatch(AgentId::isComposeProject);
   }
 
   private static Finding unguarded(SubjectKind kind, String subject, String problem) {

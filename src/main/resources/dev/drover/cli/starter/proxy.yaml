@@ -27,8 +27,7 @@ resources:
       %unless fencing
       options: {x-drover-safe-to-run-twice: true}
       %end
-      # The timeout must exceed that of the unit, which is 90 s by default.
-      operations: {monitor: 10s, stop: {timeout: 100s}}
+      operations: {monitor: 10s}
       %if has-checks
       checks:
         %if check-url

@@ -23,21 +23,18 @@ resources:
       - primitive: disk
         agent: ocf:heartbeat:Filesystem
         parameters: {device: ${device}, directory: ${mount-point}, fstype: ${fstype}}
-        operations: {monitor: {interval: 20s, timeout: 40s}, start: {timeout: 60s}, stop: {timeout: 60s}}
+        operations: {monitor: 20s}
       %end
       %if ip
       %include address.yaml
       %end
       - primitive: ${unit}
         agent: ${agent}
+        %if endpoint
         options:
-          # Only Drover can start the unit: no other unit, no socket, and no `systemctl start`.
-          x-drover-refuse-foreign-starts: true
-          %if endpoint
           %include endpoint.yaml
-          %end
-        # These timeouts must exceed those of the unit, which are 90 s by default.
-        operations: {monitor: 10s, start: {timeout: 100s}, stop: {timeout: 100s}}
+        %end
+        operations: {monitor: 10s}
         %if has-checks
         checks:
           %if check-url

@@ -24,10 +24,7 @@ resources:
     %if follower-directory
     parameters: {project_directory: ${follower-directory}}
     %end
-    %unless follower-directory
-    options: {x-drover-refuse-foreign-starts: true}
-    %end
-    operations: {monitor: 10s, start: {timeout: 100s}, stop: {timeout: 100s}}
+    operations: {monitor: 10s}
     checks:
       block: {http: ${block-url}, block-time: ${chain}, interval: 5s, advances-within: 30s}
   %include devices.yaml

@@ -25,8 +25,6 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.status.Autostarts;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
-import dev.drover.model.status.UnitStarter;
-import dev.drover.model.status.UnitStarter.Relation;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.protocol.LeaderToken;
@@ -574,43 +572,6 @@ class ClusterProblemFinderTest {
   }
 
   @Test
-  void unitThatOtherUnitsCanStart() throws InputException {
-    start(
-        """
-        nodes: [a, b]
-        resources:
-          - group: ledger
-            members:
-              - {primitive: Peer, agent: "systemd:validator"}
-              - {primitive: proxy, agent: "systemd:proxy"}
-          - {primitive: relay, agent: "systemd:relay"}
-          - clone: engines
-            of: {primitive: engine, agent: "systemd:docker"}
-          - primitive: power
-            agent: stonith:fence_acme
-            parameters: {pcmk_host_list: "a,b"}
-        constraints:
-          - {colocate: relay, with: ledger, score: INFINITY}
-        """);
-    autostartedServices.put(
-        "a",
-        new Autostarts(
-            List.of(),
-            List.of(
-                new UnitStarter("validator.service", Relation.REQUIRES, "proxy.service"),
-                new UnitStarter("validator.service", Relation.WANTS, "relay.service"),
-                new UnitStarter("docker.service", Relation.TRIGGERS, "docker.socket"))));
-    assertProblems();
-    autostartedServices.put(
-        "b",
-        new Autostarts(
-            List.of(),
-            List.of(new UnitStarter("validator.service", Relation.WANTS, "exporter.service"))));
-    assertProblems(
-        "WARNING Peer: exporter.service (Wants=) can start Peer on b, even while it runs on another node. $ drover resource meta Peer x-drover-refuse-foreign-starts=true");
-  }
-
-  @Test
   void serviceThatNodeStartsAtBoot() throws InputException {
     start(
         """
@@ -618,31 +579,38 @@ class ClusterProblemFinderTest {
         resources:
           - group: ledger
             members:
-              - {primitive: Peer, agent: "systemd:validator"}
+              - {primitive: Peer, agent: "systemd:validator", options: {x-drover-refuse-foreign-starts: false}}
               - {primitive: proxy, agent: "lsb:haproxy"}
+              - {primitive: web, agent: "systemd:web"}
           - clone: clocks
             of: {primitive: clock, agent: "systemd:chrony"}
           - clone: signers
             options: {clone-max: 1}
             of: {primitive: signer, agent: "service:signer"}
           - primitive: shop
-            agent: compose:docker
+            agent: compose:podman
             parameters: {project_directory: /srv/shop}
+          - {primitive: blog, agent: "compose:docker", parameters: {project_directory: /srv/blog}}
           - primitive: power
             agent: stonith:fence_acme
             parameters: {pcmk_host_list: "a,b"}
         """);
-    autostartedServices.put("a", new Autostarts(List.of("chrony.service"), List.of()));
+    List<String> harmless =
+        List.of("chrony.service", "web.service", "init.d/web.service", "signer.service", "blog");
+    autostartedServices.put("a", new Autostarts(harmless, List.of()));
     autostartedServices.put(
         "b", new Autostarts(List.of("chrony.service", "validator.service"), List.of()));
     assertProblems(
         "ERROR b: b starts Peer at boot, even while it runs on another node. $ ssh b systemctl disable validator");
     autostartedServices.put(
         "a", new Autostarts(List.of("haproxy.service", "removed.service"), List.of()));
-    autostartedServices.put("b", new Autostarts(List.of("signer.service", "shop"), List.of()));
+    autostartedServices.put(
+        "b",
+        new Autostarts(
+            List.of("signer.service", "init.d/signer.service", "podman:shop"), List.of()));
     assertProblems(
         "ERROR a: a starts proxy at boot, even while it runs on another node. $ ssh a systemctl disable haproxy",
-        "ERROR b: b starts shop at boot, even while it runs on another node. $ ssh b 'docker update --restart=no $(docker ps --all --quiet --filter label=com.docker.compose.project=shop)'",
+        "ERROR b: b starts shop at boot, even while it runs on another node. $ ssh b systemctl disable podman-restart.service",
         "ERROR b: b starts signer at boot, even while it runs on another node. $ ssh b systemctl disable signer");
   }
 

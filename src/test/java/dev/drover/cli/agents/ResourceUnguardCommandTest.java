@@ -8,6 +8,8 @@ import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.executor.systemd.UnitGuards;
+import dev.drover.executor.systemd.UnitGuards.Guard;
+import dev.drover.model.guard.StartGuard;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -38,7 +40,13 @@ class ResourceUnguardCommandTest {
 
   @Test
   void removesTheGuardOfOneUnit() throws IOException {
-    guards().replaceAll(Map.of("peer.service", "validator", "data.mount", "data"));
+    guards()
+        .replaceAll(
+            Map.of(
+                "peer.service",
+                new Guard("validator", StartGuard.STATED),
+                "data.mount",
+                new Guard("data", StartGuard.DEFAULT)));
 
     assertThat(unguard("peer")).startsWith("peer.service can be started on this machine again");
     assertThat(guards().list()).containsExactly("data.mount");
@@ -47,7 +55,7 @@ class ResourceUnguardCommandTest {
   @Test
   void namesTheGuardedUnits() throws IOException {
     assertThat(unguard("validator")).contains("no unit is guarded");
-    guards().replaceAll(Map.of("peer.service", "validator"));
+    guards().replaceAll(Map.of("peer.service", new Guard("validator", StartGuard.STATED)));
 
     assertThatThrownBy(() -> unguard("validator"))
         .isInstanceOf(UsageException.class)

@@ -69,7 +69,7 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
             agent: systemd:nginx
           - primitive: db
             agent: systemd:postgresql
-            operations: {start: {timeout: 100s}, stop: {timeout: 100s}, monitor: {interval: 1min, timeout: 100s}}
+            operations: {monitor: 1min}
         """,
         "resource create db systemd:postgresql");
   }

@@ -19,6 +19,7 @@ import dev.drover.daemon.noquorum.LocalController;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.yaml.ClusterFileReader;
@@ -122,6 +123,7 @@ class NodeWorkerTest {
         context,
         this::startAgent,
         UnitWatch.NONE,
+        TimeoutAdvisor.ASSUMING,
         StartRecords.of(context),
         readActivations(),
         messageSender,

@@ -4,6 +4,7 @@ import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.StartRecord;
+import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
 import dev.drover.protocol.OperationReport;
 import java.util.Collection;
@@ -51,6 +52,7 @@ public final class TestExecutors {
         monitors,
         processes,
         UnitWatch.NONE,
+        TimeoutAdvisor.ASSUMING,
         eventLoop,
         resultListener,
         OperationLog.NONE);

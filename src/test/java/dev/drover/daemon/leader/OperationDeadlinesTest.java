@@ -61,9 +61,22 @@ class OperationDeadlinesTest {
   @Test
   void overdueOperationExpiresOnlyIfItsNodeIsSilent() {
     checkAt(0);
-    deadlines.reported("a", START.plusSeconds(50));
+    deadlines.reported("a", List.of(), START.plusSeconds(50));
 
     assertEquals(List.of(), checkAt(110).expired());
     assertEquals(List.of(start), checkAt(111).expired());
+  }
+
+  @Test
+  void deadlineFollowsTheTimeoutThatTheNodeReports() {
+    checkAt(0);
+    OperationAssignment onNode =
+        new OperationAssignment(
+            start.token(), start.number(), start.operation(), start.call().withTimeoutMs(190_000));
+    deadlines.reported("a", List.of(onNode), START.plusSeconds(3));
+
+    assertEquals(List.of(), deadlines.overdue(START.plusSeconds(200)));
+    assertEquals(List.of(), checkAt(200).expired());
+    assertEquals(List.of(start), checkAt(201).expired());
   }
 }

@@ -20,6 +20,7 @@ import dev.drover.daemon.execution.OperationLog;
 import dev.drover.daemon.execution.StartRecords;
 import dev.drover.daemon.execution.UnconfirmedActivations;
 import dev.drover.daemon.messaging.MessageSender;
+import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.yaml.ClusterFileReader;
@@ -161,6 +162,7 @@ class SurvivorControllerTest {
                   return () -> {};
                 },
                 UnitWatch.NONE,
+                TimeoutAdvisor.ASSUMING,
                 StartRecords.of(
                     TestContexts.of(
                         cluster.site("b", PeerRole.MEMBER),

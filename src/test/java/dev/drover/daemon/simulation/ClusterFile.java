@@ -75,6 +75,8 @@ public final class ClusterFile {
     }
     if (setup.has(Feature.GUARDED_UNIT)) {
       edit("x-drover-refuse-foreign-starts=true");
+    } else if (setup.has(Feature.UNIT) && !setup.has(Feature.DEFAULT_GUARD)) {
+      edit("x-drover-refuse-foreign-starts=false");
     }
     if (setup.has(Feature.RECORDINGS)) {
       webParameters.put("password", Setup.PASSWORD);

@@ -13,6 +13,7 @@ import dev.drover.executor.ProcessWatch.ProcessTable;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.SerialResourceAgent;
 import dev.drover.executor.StartGuards;
+import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.tools.ToolRequestFolder;
@@ -200,6 +201,11 @@ public final class DaemonProcess implements DaemonEnvironment {
   @Override
   public UnitWatch unitWatch() {
     return (call, whenStarted) -> machine.units.watch(this, call, whenStarted);
+  }
+
+  @Override
+  public TimeoutAdvisor timeoutAdvisor() {
+    return machine.units.timeoutAdvisor;
   }
 
   @Override

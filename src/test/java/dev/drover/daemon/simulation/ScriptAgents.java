@@ -43,7 +43,8 @@ final class ScriptAgents implements AutoCloseable {
   ScriptAgents(SiteConfiguration site, Path enabledUnits, DaemonLogger logger) {
     executor = new MachineExecutor(site, new LocalMachine(), logger);
     installedAgents = InstalledAgentInventory.installedAgents(site);
-    autostartFinder = new AutostartFinder(new FakeSystemctl(enabledUnits));
+    autostartFinder =
+        new AutostartFinder(new FakeSystemctl(enabledUnits), enabledUnits.resolveSibling("init.d"));
   }
 
   ResourceAgent resourceAgent(VirtualThread thread) {

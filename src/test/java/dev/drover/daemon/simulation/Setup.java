@@ -106,7 +106,9 @@ public record Setup(
     /** The faults of a file's story are no ordinary events: see {@link SigningCheck}. */
     ANY_FAULTS,
     /** The file is applied without its handover, so that its signer can sign twice. */
-    NO_HANDOVER
+    NO_HANDOVER,
+    /** With {@link #UNIT}, {@code web} has the default guard, which is otherwise turned off. */
+    DEFAULT_GUARD
   }
 
   /** Members whose names come before and after those of the others, a witness and a worker node. */

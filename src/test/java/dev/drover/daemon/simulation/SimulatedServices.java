@@ -222,6 +222,7 @@ public final class SimulatedServices {
   void powerLost() {
     agents.clear();
     states.clear();
+    machine.units.powerLost();
     processes.clear();
     promotedServices.clear();
     conflictingSigners.clear();
@@ -248,7 +249,7 @@ public final class SimulatedServices {
       return ResourceAgent.completeWithoutRunning(
           AgentResult.notSupported("no metadata"), whenEnded);
     }
-    Agent agent = new Agent(daemon, call, whenEnded);
+    Agent agent = new Agent(daemon, call, machine.units.follow(call, whenEnded));
     if (call.task() == Task.STOP) {
       List.copyOf(agents).stream()
           .filter(other -> other.isOrphan && other.service.equals(agent.service))

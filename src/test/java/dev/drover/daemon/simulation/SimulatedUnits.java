@@ -1,12 +1,18 @@
 package dev.drover.daemon.simulation;
 
 import dev.drover.executor.AgentCall;
+import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent.RunningCall;
+import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.local.AutostartFinder;
-import dev.drover.model.AgentId;
+import dev.drover.model.guard.GuardedService;
+import dev.drover.model.guard.StartGuard;
 import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,12 +34,18 @@ public final class SimulatedUnits {
   /** Describes the units to the next daemon of this machine; null if nothing does. */
   public @Nullable AutostartFinder autostartFinder;
 
+  /** Says how long operations may take, for the next daemon of this machine. */
+  public TimeoutAdvisor timeoutAdvisor = TimeoutAdvisor.ASSUMING;
+
   private final SimulatedCluster cluster;
   private final SimulatedMachine machine;
   private final Map<String, Runnable> watchers = new HashMap<>();
 
   /** On disk, so they outlast a loss of power. */
-  private Set<String> guardedServices = Set.of();
+  private Map<String, StartGuard> guardedServices = Map.of();
+
+  /** The services that anyone may start here under the default guard. */
+  private final Set<String> standingPermits = new HashSet<>();
 
   SimulatedUnits(SimulatedCluster cluster, SimulatedMachine machine) {
     this.cluster = cluster;
@@ -41,7 +53,7 @@ public final class SimulatedUnits {
   }
 
   public boolean isGuarded(String service) {
-    return guardedServices.contains(service);
+    return guardedServices.containsKey(service);
   }
 
   /** Starts a service as another unit, a socket or a person does, wherever else it runs. */
@@ -49,7 +61,8 @@ public final class SimulatedUnits {
     if (!machine.isOn() || machine.services.state(service).isActive()) {
       return;
     }
-    if (isGuarded(service)) {
+    StartGuard guard = guardedServices.get(service);
+    if (guard != null && (guard.isStrict() || !standingPermits.contains(service))) {
       cluster.log(machine.name, "systemd refuses to start " + service);
     } else {
       cluster.log(machine.name, service + " is started from outside");
@@ -57,12 +70,44 @@ public final class SimulatedUnits {
     }
   }
 
-  void guard(Map<String, AgentId> resources, Consumer<Optional<String>> whenEnded) {
+  void guard(Map<String, GuardedService> resources, Consumer<Optional<String>> whenEnded) {
     if (guardFailure.isEmpty()) {
       guardedServices =
-          resources.keySet().stream().map(ClusterFile::serviceOf).collect(Collectors.toSet());
+          resources.entrySet().stream()
+              .filter(each -> each.getValue().agent().mayBeUnit())
+              .collect(
+                  Collectors.toMap(
+                      each -> ClusterFile.serviceOf(each.getKey()),
+                      each -> each.getValue().guard(),
+                      (first, second) -> first));
+      guardedServices.keySet().stream()
+          .filter(service -> machine.services.state(service).isActive())
+          .forEach(standingPermits::add);
     }
     whenEnded.accept(guardFailure);
+  }
+
+  /** Keeps the standing permit of a service up to date during a call of its agent. */
+  Consumer<AgentResult> follow(AgentCall call, Consumer<AgentResult> whenEnded) {
+    String service = ClusterFile.serviceOf(InstanceName.primitiveOf(call.resource()));
+    if (call.task() == Task.STOP) {
+      standingPermits.remove(service);
+    }
+    if (call.task() != Task.START && call.task() != Task.MONITOR) {
+      return whenEnded;
+    }
+    return result -> {
+      if (AgentResult.isRunning(result.operationResult())) {
+        standingPermits.add(service);
+      } else if (result.operationResult().isAsExpected(Task.MONITOR, OcfExitCode.NOT_RUNNING)) {
+        standingPermits.remove(service);
+      }
+      whenEnded.accept(result);
+    };
+  }
+
+  void powerLost() {
+    standingPermits.clear();
   }
 
   RunningCall watch(DaemonProcess daemon, AgentCall call, Runnable whenStarted) {

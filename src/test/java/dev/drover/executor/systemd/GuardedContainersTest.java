@@ -7,7 +7,7 @@ import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.AgentId;
-import dev.drover.model.config.GuardedUnits;
+import dev.drover.model.guard.GuardedUnits;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import java.nio.file.Files;

@@ -7,6 +7,8 @@ import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.executor.process.ProgramRunner.RunningProgram;
+import dev.drover.executor.systemd.UnitGuards.Guard;
+import dev.drover.model.guard.StartGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,9 +17,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class UnitGuardsTest {
-  private static final Map<String, String> PEER = Map.of("peer.service", "validator");
+  private static final Map<String, Guard> PEER =
+      Map.of("peer.service", new Guard("validator", StartGuard.STATED));
 
   @TempDir Path folder;
 
@@ -99,5 +104,21 @@ class UnitGuardsTest {
     Files.createFile(folder.resolve("peer.service.d"));
     assertThatThrownBy(() -> guards().replaceAll(PEER))
         .hasMessageStartingWith("cannot write `%s`", guardOfPeer());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void onlyTheDefaultGuardAcceptsAStandingPermit(StartGuard kind) throws IOException {
+    guards().replaceAll(Map.of("peer.service", new Guard("validator", kind)));
+
+    assertThat(UnitGuards.find(folder, "peer.service")).contains(kind);
+    Path standing = StartPermits.standingFileOf(SystemdAgent.DROP_IN_FOLDER, "peer.service");
+    assertThat(Files.readString(guardOfPeer()).contains("=|" + standing))
+        .isEqualTo(kind == StartGuard.DEFAULT);
+    Path explainer = folder.resolve(GuardFiles.explainerName(kind));
+    assertThat(explainer).content().contains("drover resource unguard %i");
+
+    guards().replaceAll(Map.of());
+    assertThat(explainer).doesNotExist();
   }
 }

@@ -7,7 +7,6 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
-import dev.drover.model.fact.StartedByOtherUnit;
 import dev.drover.model.status.Autostarts;
 import dev.drover.protocol.TypedResults;
 import dev.drover.transport.peer.PeerRole;
@@ -62,8 +61,7 @@ final class AutostartCollector {
     List<Question> questions = observations.questions();
     autostartedServices.replaceAll((node, found) -> found.limitedTo(services));
     boolean isWrong =
-        !SingleNodeServices.startedAtBoot(configuration, autostartedServices).isEmpty()
-            || starters.find(autostartedServices).stream().anyMatch(StartedByOtherUnit::runsOnce);
+        !SingleNodeServices.startedAtBoot(configuration, autostartedServices).isEmpty();
     if (questions.equals(lastQuestions) && !isWrong && skippedCount < MAX_SKIPPED) {
       skippedCount++;
       return;

@@ -16,6 +16,7 @@ import dev.drover.model.config.Secrets;
 import dev.drover.model.fact.FindingText;
 import dev.drover.model.fact.MissingSecretFile;
 import dev.drover.model.fact.WithoutReach;
+import dev.drover.model.guard.GuardedUnits;
 import dev.drover.model.status.Autostarts;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.MemberRequest;
@@ -209,9 +210,13 @@ public final class ObservationSurvey {
           .forEach(collector::addFact);
     } else {
       UnitDefinitions units = new UnitDefinitions(answer.text());
+      Set<String> guarded = GuardedUnits.of(configuration).keySet();
       for (String agent : collector.agents().stream().filter(ObservationSurvey::isUnit).toList()) {
         for (String resource : collector.resourcesOf(agent)) {
-          units.describe(unitOf(agent), resource, node).ifPresent(collector::addFact);
+          units
+              .describe(unitOf(agent), resource, node)
+              .map(unit -> unit.withGuard(guarded.contains(resource)))
+              .ifPresent(collector::addFact);
         }
       }
     }

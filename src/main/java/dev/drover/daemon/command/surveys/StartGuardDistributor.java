@@ -1,12 +1,15 @@
 package dev.drover.daemon.command.surveys;
 
+import dev.drover.analysis.diagnosis.SingleNodeServices;
 import dev.drover.controller.dispatch.EventLine;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.leader.ActiveLeader;
-import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.config.GuardedUnits;
+import dev.drover.model.guard.GuardedService;
+import dev.drover.model.guard.GuardedUnits;
+import dev.drover.model.plan.ExecutionPolicy;
+import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
@@ -17,6 +20,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -33,13 +37,13 @@ public final class StartGuardDistributor {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
 
   /** The latest request to a node, and when it is to be repeated. */
-  private record Request(String daemonStartId, Map<String, AgentId> units, Instant due) {}
+  private record Request(String daemonStartId, Map<String, GuardedService> units, Instant due) {}
 
   private final CommandDependencies dependencies;
   private final NodeContext context;
   private final Map<String, Request> latestRequests = new HashMap<>();
   private Configuration configuration = Configuration.EMPTY;
-  private Map<String, AgentId> units = Map.of();
+  private Map<String, GuardedService> units = Map.of();
 
   public StartGuardDistributor(CommandDependencies dependencies) {
     this.dependencies = dependencies;
@@ -60,36 +64,53 @@ public final class StartGuardDistributor {
     ClusterState state = leader.state();
     if (state.configuration() != configuration) {
       configuration = state.configuration();
-      units = GuardedUnits.of(configuration);
+      units = new TreeMap<>(GuardedUnits.of(configuration));
+      units.putAll(SingleNodeServices.projectsIn(configuration));
+    }
+    UnmanagedResources unmanaged =
+        leader.clusterController().executionPolicy().map(ExecutionPolicy::unmanaged).orElse(null);
+    if (unmanaged == null) {
+      return;
     }
     for (NodeState node : state.status().nodes()) {
       boolean isConcerned = !units.isEmpty() || node.has(NodeFlag.HAS_START_GUARDS);
       if (isConcerned
           && dependencies.membership().reachableNodes().contains(node.name())
-          && node.has(NodeFlag.DAEMON_START_ID)
-          && isDue(node)) {
-        send(leader, node);
+          && node.has(NodeFlag.DAEMON_START_ID)) {
+        Map<String, GuardedService> wanted = unitsFor(unmanaged.unwatchedOn(node.name()));
+        if (isDue(node, wanted)) {
+          send(leader, node, wanted);
+        }
       }
     }
   }
 
-  private boolean isDue(NodeState node) {
+  /** Where a resource is not probed, a unit of the same name may be none of the cluster's. */
+  private Map<String, GuardedService> unitsFor(Set<String> unwatched) {
+    Map<String, GuardedService> wanted = new TreeMap<>(units);
+    wanted
+        .entrySet()
+        .removeIf(each -> !each.getValue().guard().isStrict() && unwatched.contains(each.getKey()));
+    return wanted;
+  }
+
+  private boolean isDue(NodeState node, Map<String, GuardedService> wanted) {
     Request latest = latestRequests.get(node.name());
     return latest == null
-        || !latest.units().equals(units)
+        || !latest.units().equals(wanted)
         || !latest.daemonStartId().equals(node.get(NodeFlag.DAEMON_START_ID))
         || !context.monotonicClock().instant().isBefore(latest.due());
   }
 
-  private void send(ActiveLeader leader, NodeState node) {
+  private void send(ActiveLeader leader, NodeState node, Map<String, GuardedService> wanted) {
     String name = node.name();
     Request request =
-        new Request(node.get(NodeFlag.DAEMON_START_ID, ""), units, after(REPEAT_INTERVAL));
+        new Request(node.get(NodeFlag.DAEMON_START_ID, ""), wanted, after(REPEAT_INTERVAL));
     latestRequests.put(name, request);
     // A later leader must know of the guards, so that it can have them removed.
     setFlag(leader, name, NodeFlag.HAS_START_GUARDS, true);
     Map<String, String> agents = new TreeMap<>();
-    units.forEach((resource, agent) -> agents.put(resource, agent.toString()));
+    wanted.forEach((resource, service) -> agents.put(resource, service.format()));
     dependencies
         .messaging()
         .pendingRequests()
@@ -124,8 +145,7 @@ public final class StartGuardDistributor {
       leader
           .clusterController()
           .addEvent(
-              EventLine.problem(
-                  "%s: cannot apply `%s` (%s)".formatted(node, GuardedUnits.OPTION, reason)));
+              EventLine.problem("%s: cannot prevent foreign starts (%s)".formatted(node, reason)));
       setFlag(leader, node, NodeFlag.START_GUARD_FAILURE, reason);
     }
   }

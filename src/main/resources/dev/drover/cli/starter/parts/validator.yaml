@@ -17,11 +17,7 @@
     # The follower does not start while this file is missing, or names that address.
     x-drover-follower-key-file: ${follower-key-file}
     %end
-    %unless directory
-    # Only Drover can start the unit: no other unit, no socket, and no `systemctl start`.
-    x-drover-refuse-foreign-starts: true
-    %end
-  operations: {monitor: 10s, start: {timeout: 100s}, stop: {timeout: 100s}}
+  operations: {monitor: 10s}
   checks:
     # A validator whose blocks stop, or fall behind those of the follower, has failed. A halted chain restarts nothing.
     block: {http: ${block-url}, block-time: ${chain}, interval: 5s, advances-within: 30s, max-behind: 3min}

@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation.cases;
 
+import static dev.drover.daemon.simulation.Setup.Feature.DEFAULT_GUARD;
 import static dev.drover.daemon.simulation.Setup.Feature.GUARDED_UNIT;
 import static dev.drover.daemon.simulation.Setup.Feature.UNIT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -188,13 +189,30 @@ class ForeignStartTest {
       cluster.machine("n2").units.guardFailure = Optional.of("Read-only file system");
       configure(cluster, "x-drover-refuse-foreign-starts=true");
       assertThat(cluster.status())
-          .containsIgnoringWhitespaces(
-              "n2 cannot apply the option `x-drover-refuse-foreign-starts`: Read-only file system.");
+          .containsIgnoringWhitespaces("n2 cannot prevent foreign starts: Read-only file system.");
 
       cluster.machine("n2").units.guardFailure = Optional.empty();
 
       cluster.awaitStatus("Nothing is wrong");
       assertThat(isGuarded(cluster, "n2")).isTrue();
+    }
+  }
+
+  @Test
+  void defaultGuardLetsAUnitStartOnlyWhereItsClaimIs() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3, UNIT, DEFAULT_GUARD)) {
+      configure(cluster, "maintenance-mode=true");
+      cluster.machine("n1").services.adopt("web", SimulatedServices.State.STOPPED);
+      startFromOutside(cluster, "n2");
+      startFromOutside(cluster, "n1");
+      assertThat(cluster.isRunning("web", "n1")).isTrue();
+      assertThat(cluster.isRunning("web", "n2")).isFalse();
+
+      configure(cluster, "manage+prefer=n2");
+      startFromOutside(cluster, "n1");
+
+      assertThat(cluster.isRunning("web", "n2")).isTrue();
+      assertThat(cluster.events()).doesNotContain("outside the cluster");
     }
   }
 }

@@ -1,0 +1,95 @@
+package dev.drover.executor.systemd;
+
+import dev.drover.model.guard.StartGuard;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/**
+ * The texts of the files that make up a guard.
+ *
+ * <p>systemd does not say which assertion has refused a start. So a guard also pulls in a small
+ * unit that writes the reason and the remedy to the journal of the guarded one.
+ */
+final class GuardFiles {
+  /** systemd ignores a setting that begins with {@code X-}. */
+  private static final String KIND_SETTING = "X-DroverGuard=";
+
+  private static final String DROP_IN =
+      """
+      # Made by Drover for the resource %s, which may be running on another node.
+      # %s
+      [Unit]
+      %s
+      Wants=%s
+      """;
+
+  private static final String EXPLAINER =
+      """
+      # Made by Drover. Explains in the journal of a guarded unit why its start is refused.
+      [Unit]
+      Description=Drover's guard of %%i
+      DefaultDependencies=no
+      Before=%%i
+      StartLimitIntervalSec=0
+      CollectMode=inactive-or-failed
+      %s
+      [Service]
+      Type=oneshot
+      SyslogIdentifier=drover
+      LogExtraFields=OBJECT_SYSTEMD_UNIT=%%i
+      ExecStart=-/bin/echo "%s"
+      """;
+
+  private static final String ELSEWHERE =
+      " If it runs on no node and you must start it by hand, first run `drover resource unguard %i`.";
+
+  private static final String DEFAULT_ADVICE =
+      "%i can start only on the node where the cluster runs it."
+          + " See `drover status`, and use `drover resource move` to run it here."
+          + ELSEWHERE;
+
+  private static final String STRICT_ADVICE =
+      "Only the cluster can start %i."
+          + " See `drover status`, and use `drover resource restart` or `drover resource move`."
+          + ELSEWHERE;
+
+  private GuardFiles() {}
+
+  /** Returns the drop-in of a unit. */
+  static String dropIn(String unit, String resource, StartGuard guard) {
+    String explainer = explainerName(guard).replace("@", "@%n");
+    return DROP_IN.formatted(
+            resource, adviceOf(guard).replace("%i", unit), KIND_SETTING + guard, explainer)
+        + forEachPermit("AssertPathExists=|", unit, guard);
+  }
+
+  /** Returns the kind of a drop-in. Those of release 0.7.0 name none. */
+  static StartGuard kindOf(String dropIn) {
+    return Stream.of(StartGuard.values())
+        .filter(guard -> dropIn.lines().anyMatch((KIND_SETTING + guard)::equals))
+        .findFirst()
+        .orElse(StartGuard.STATED);
+  }
+
+  /** Returns the name of the template that explains a guard. The packages' scripts know it too. */
+  static String explainerName(StartGuard guard) {
+    return guard.isStrict() ? "drover-guard-strict@.service" : "drover-guard@.service";
+  }
+
+  static String explainer(StartGuard guard) {
+    return EXPLAINER.formatted(
+        forEachPermit("ConditionPathExists=!", "%i", guard), adviceOf(guard));
+  }
+
+  private static String adviceOf(StartGuard guard) {
+    return guard.isStrict() ? STRICT_ADVICE : DEFAULT_ADVICE;
+  }
+
+  private static String forEachPermit(String setting, String unit, StartGuard guard) {
+    Path folder = SystemdAgent.DROP_IN_FOLDER;
+    String oneTime = setting + StartPermits.fileOf(folder, unit) + "\n";
+    return guard.isStrict()
+        ? oneTime
+        : oneTime + setting + StartPermits.standingFileOf(folder, unit) + "\n";
+  }
+}
