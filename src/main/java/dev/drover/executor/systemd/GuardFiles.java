@@ -76,6 +76,11 @@ final class GuardFiles {
     return guard.isStrict() ? "drover-guard-strict@.service" : "drover-guard@.service";
   }
 
+  static boolean isExplainer(String unit) {
+    return Stream.of(StartGuard.values())
+        .anyMatch(guard -> unit.startsWith(explainerName(guard).replace(".service", "")));
+  }
+
   static String explainer(StartGuard guard) {
     return EXPLAINER.formatted(
         forEachPermit("ConditionPathExists=!", "%i", guard), adviceOf(guard));

@@ -289,6 +289,7 @@ record ServiceState(
     return Stream.of("Requires", "BindsTo", "Wants")
         .flatMap(this::texts)
         .filter(earlier::contains)
+        .filter(name -> !GuardFiles.isExplainer(name))
         .toList();
   }
 

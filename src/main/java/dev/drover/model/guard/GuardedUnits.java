@@ -1,5 +1,6 @@
 package dev.drover.model.guard;
 
+import dev.drover.model.signer.OtherSignerCodes;
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
@@ -56,7 +57,7 @@ public final class GuardedUnits {
     options.putAll(SettingSet.combine(resource.meta()));
     AgentId agent = resource.agent();
     if (agent != null && agent.mayBeUnit()) {
-      guardOf(resource.id(), options.getOrDefault(OPTION, ""), isSingle)
+      guardOf(resource.id(), options, isSingle)
           .ifPresent(guard -> units.put(resource.id(), new GuardedService(agent, guard)));
     }
     boolean areMembersSingle = isSingle && !multipliesMembers(resource, options);
@@ -68,14 +69,17 @@ public final class GuardedUnits {
         || (resource.kind() == ResourceKind.CLONE && !"1".equals(options.get("clone-max")));
   }
 
-  private Optional<StartGuard> guardOf(String resource, String option, boolean isSingle) {
+  private Optional<StartGuard> guardOf(String resource, Map<String, String> options, boolean isSingle) {
+    String option = options.getOrDefault(OPTION, "");
     if (ValueParser.isTrue(option)) {
       return Optional.of(StartGuard.STATED);
     }
     if (ValueParser.isFalse(option)) {
       return Optional.empty();
     }
-    if (signersOnceStarted.contains(resource) || (isSingle && signers.contains(resource))) {
+    boolean signs =
+ signers.contains(resource) || !options.getOrDefault(OtherSignerCodes.OPTION, "").isEmpty();
+    if (signersOnceStarted.contains(resource) || (isSingle && signs)) {
       return Optional.of(StartGuard.SIGNER);
     }
     return isSingle && !safeToRunTwice.contains(resource)

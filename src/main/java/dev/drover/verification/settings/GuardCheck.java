@@ -66,7 +66,7 @@ final class GuardCheck {
         .flatMap(member -> Stream.concat(Stream.of(member), heirsAmong(member.members())));
   }
 
-  /** Finds the units that sign as soon as they run, and that anyone can start. */
+  /** Finds the units that sign as soon as they run, and whose guard is turned off. */
   static Stream<Finding> checkSigners(Configuration configuration) {
     if (MigrationPhase.of(configuration) == MigrationPhase.STARTED) {
       return Stream.empty();

@@ -34,6 +34,7 @@ class GuardedUnitsTest {
         "none    | {group: g, options: {" + OPTION + ": false}, members: [{UNIT}]}",
         "STATED  | {UNIT, options: {" + OPTION + ": true}}",
         "STATED  | {clone: c, options: {" + OPTION + ": true}, of: {UNIT}}",
+        "SIGNER  | {UNIT, options: {x-drover-other-signer-exit-codes: 2}}",
         "SIGNER  | {UNIT, options: {x-drover-handover-margin: 5s}}",
         "none    | {UNIT, options: {x-drover-handover-margin: 5s, " + OPTION + ": false}}",
         "none    | {clone: c, options: {promotable: true}, of: {UNIT, options: {x-drover-handover-margin: 5s}}}"

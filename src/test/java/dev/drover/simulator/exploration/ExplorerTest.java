@@ -96,7 +96,7 @@ class ExplorerTest {
     assertThat(result.result()).isEqualTo(Exploration.Result.PASSED);
     assertThat(effects(result))
         .containsEntry("a enters standby, stop of web fails on a", "moves to b, 4 s")
-        .containsEntry("a enters standby, stop of web fails on a (hangs)", "moves to b, 23 s");
+        .containsEntry("a enters standby, stop of web fails on a (hangs)", "moves to b, 103 s");
     assertThat(result.table().rows().stream().collect(Collectors.toMap(Row::title, Row::fenced)))
         .containsEntry("the network splits", List.of("b"))
         .containsEntry("the network splits, the nodes fence each other", List.of("a", "b"))
