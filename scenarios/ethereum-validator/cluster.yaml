@@ -33,10 +33,10 @@ resources:
       members:
         - primitive: execution
           agent: systemd:execution
-          operations: {start: {timeout: 5min}, stop: {timeout: 5min}, monitor: {interval: 10s, timeout: 100s}}
+          operations: {monitor: 10s}
         - primitive: beacon
           agent: systemd:beacon
-          operations: {start: {timeout: 5min}, stop: {timeout: 5min}, monitor: {interval: 10s, timeout: 100s}}
+          operations: {monitor: 10s}
           checks:
             block:
               http: http://127.0.0.1:9596/eth/v1/beacon/headers/head
@@ -54,9 +54,7 @@ resources:
       priority: 10
       # One epoch of 384 s, in which a key votes once, and 12 s for the difference between the clocks.
       x-drover-handover-margin: 396s
-      # Only Drover can start the unit: no other unit, no socket, and no `systemctl start`.
-      x-drover-refuse-foreign-starts: true
-    operations: {start: {timeout: 5min}, stop: {timeout: 5min}, monitor: {interval: 10s, timeout: 100s}}
+    operations: {monitor: 10s}
     checks:
       # A validator whose beacon node stays so far behind the other one gives way. The beacon node keeps running, to catch up.
       lag:

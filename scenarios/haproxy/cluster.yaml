@@ -22,8 +22,7 @@ resources:
       primitive: haproxy
       agent: systemd:haproxy
       options: {x-drover-safe-to-run-twice: true}
-      # The timeout must exceed that of the unit, which is 90 s by default.
-      operations: {monitor: 10s, stop: {timeout: 100s}}
+      operations: {monitor: 10s}
       checks:
         up: {http: http://127.0.0.1:8404/up, interval: 1s, timeout: 1s, failures: 2, startup: 10s}
         # `drover status` reports a configuration with which the proxy would not restart.

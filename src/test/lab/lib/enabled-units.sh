@@ -64,11 +64,11 @@ YAML
 
 # The fencing turns the machine on again, which stays in its firmware until the takeover.
 lose_power_and_return() {
-  touch "$HOLD/$active"
+  touch "$LAB_RUN/shared/hold/$active"
   power off "$active"
   swap_roles
   within "$TIMEOUT" has_state "$active" peer active || return
-  rm "$HOLD/$backup"
+  rm "$LAB_RUN/shared/hold/$backup"
   has_power "$backup" || power on "$backup"
 }
 

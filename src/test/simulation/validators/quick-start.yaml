@@ -27,16 +27,13 @@ resources:
       priority: 10
       # On another node, it signs only after a block that was made this long after its end. The clocks must be more exact.
       x-drover-handover-margin: 5s
-      # Only Drover can start the unit: no other unit, no socket, and no `systemctl start`.
-      x-drover-refuse-foreign-starts: true
-    operations: {monitor: 10s, start: {timeout: 100s}, stop: {timeout: 100s}}
+    operations: {monitor: 10s}
     checks:
       # A validator whose blocks stop, or fall behind those of the follower, has failed. A halted chain restarts nothing.
       block: {http: http://127.0.0.1:9000/api/v3, block-time: icon, interval: 5s, advances-within: 30s, max-behind: 3min}
   - primitive: follower
     agent: systemd:follower
-    options: {x-drover-refuse-foreign-starts: true}
-    operations: {monitor: 10s, start: {timeout: 100s}, stop: {timeout: 100s}}
+    operations: {monitor: 10s}
     checks:
       block: {http: http://127.0.0.1:9000/api/v3, block-time: icon, interval: 5s, advances-within: 30s}
 

@@ -114,7 +114,8 @@ final class HoldLimits {
               "happens: fence a, " + STOPS),
           limit(
               "`multiple-active: stop_only`: all copies stop",
-              single("agent: 'systemd:held', options: {multiple-active: stop_only, x-drover-refuse-foreign-starts: false}"),
+              single(
+                  "agent: 'systemd:held', options: {multiple-active: stop_only, x-drover-refuse-foreign-starts: false}"),
               "started-manually: {resource: held, on: b}",
               STOPS),
           limit(

@@ -40,7 +40,8 @@ class BuiltInChecksTest {
   private static final String WEB_SIGNS = ofWeb("x-drover-handover-margin: 5s");
   private static final String DB_SIGNS =
       "promotable: true => promotable: true, x-drover-handover-margin: 5s";
-  private static final String SHORT_TIMEOUTS = "defaults: => defaults:\n  operation: {timeout: 20s}";
+  private static final String SHORT_TIMEOUTS =
+      "defaults: => defaults:\n  operation: {timeout: 20s}";
   private static final String NO_FENCING = "option: fencing-enabled: false";
   private static final String NO_EFFECT = "setting-without-effect";
   private static final String CLONED_UNIT =
@@ -449,7 +450,10 @@ class BuiltInChecksTest {
               .butNot("systemd:web => systemd:peertube"),
           reports("signer-without-handover", "web", ofWeb("x-drover-other-signer-exit-codes: 2"))
               .butNot(WEB_SIGNS),
-          reports("protection-absent", "web", ofWeb("x-drover-handover-margin: 5s, x-drover-refuse-foreign-starts: false"))
+          reports(
+                  "protection-absent",
+                  "web",
+                  ofWeb("x-drover-handover-margin: 5s, x-drover-refuse-foreign-starts: false"))
               .butNot(WEB_SIGNS)
               .butNot(),
           reports("handover-margin-invalid", "web", ofWeb("x-drover-handover-margin: 0s"))
@@ -687,22 +691,43 @@ class BuiltInChecksTest {
                   "resource: {clone: c, options: {promotable: true}, of: {group: g, members: [{primitive: p, agent: \"ocf:test:p\", operations: {monitor: {interval: 5s, role: Started}}}]}}")
               .unless("role: Started => role: Unpromoted"),
           reports("no-promoted-monitor", "db", "10s, role: Promoted => 10s, role: Stopped").fixed(),
-          reports("stop-timeout-too-short", "ip", SHORT_TIMEOUTS, new AdvisedTimeout("ip", "stop", 60_000))
+          reports(
+                  "stop-timeout-too-short",
+                  "ip",
+                  SHORT_TIMEOUTS,
+                  new AdvisedTimeout("ip", "stop", 60_000))
               .fixed()
               .unless("timeout: 20s => timeout: 1min")
               .butNot(new AdvisedTimeout("ip", "stop", 60_000)),
-          reports("stop-timeout-too-short", "web", SHORT_TIMEOUTS, unit("simple", "web", "", 90_000))
+          reports(
+                  "stop-timeout-too-short",
+                  "web",
+                  SHORT_TIMEOUTS,
+                  unit("simple", "web", "", 90_000))
               .fixed()
               .butNot(SHORT_TIMEOUTS, unit("simple", "web", "", 0))
               .butNot(unit("simple", "web", "", 90_000)),
-          reports("stop-timeout-too-short", "web", SHORT_TIMEOUTS, unit("oneshot", "up", "down", 90_000))
+          reports(
+                  "stop-timeout-too-short",
+                  "web",
+                  SHORT_TIMEOUTS,
+                  unit("oneshot", "up", "down", 90_000))
               .butNot(SHORT_TIMEOUTS, unit("oneshot", "up", "down", 10_000))
               .butNot(unit("oneshot", "up", "down", 90_000)),
-          reports("timeout-too-short", "ip", SHORT_TIMEOUTS, new AdvisedTimeout("ip", "monitor", 30_000))
+          reports(
+                  "timeout-too-short",
+                  "ip",
+                  SHORT_TIMEOUTS,
+                  new AdvisedTimeout("ip", "monitor", 30_000))
               .fixed()
               .butNot(SHORT_TIMEOUTS, new AdvisedTimeout("ip", "promote", 30_000))
               .butNot(new AdvisedTimeout("ip", "monitor", 30_000)),
-          reports("timeout-too-short", "db", SHORT_TIMEOUTS, new AdvisedTimeout("db", "promote", 30_000)).fixed(),
+          reports(
+                  "timeout-too-short",
+                  "db",
+                  SHORT_TIMEOUTS,
+                  new AdvisedTimeout("db", "promote", 30_000))
+              .fixed(),
           reports(
                   "failure-timeout-too-short",
                   "web",

@@ -1,6 +1,5 @@
 package dev.drover.model.guard;
 
-import dev.drover.model.signer.OtherSignerCodes;
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
@@ -10,6 +9,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.ValueParser;
+import dev.drover.model.signer.OtherSignerCodes;
 import dev.drover.model.signer.SignerConfig;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,7 +69,8 @@ public final class GuardedUnits {
         || (resource.kind() == ResourceKind.CLONE && !"1".equals(options.get("clone-max")));
   }
 
-  private Optional<StartGuard> guardOf(String resource, Map<String, String> options, boolean isSingle) {
+  private Optional<StartGuard> guardOf(
+      String resource, Map<String, String> options, boolean isSingle) {
     String option = options.getOrDefault(OPTION, "");
     if (ValueParser.isTrue(option)) {
       return Optional.of(StartGuard.STATED);
@@ -78,7 +79,7 @@ public final class GuardedUnits {
       return Optional.empty();
     }
     boolean signs =
- signers.contains(resource) || !options.getOrDefault(OtherSignerCodes.OPTION, "").isEmpty();
+        signers.contains(resource) || !options.getOrDefault(OtherSignerCodes.OPTION, "").isEmpty();
     if (signersOnceStarted.contains(resource) || (isSingle && signs)) {
       return Optional.of(StartGuard.SIGNER);
     }
