@@ -30,6 +30,7 @@ class OptionNamesTest {
           "fencing/device/",
           "simulator/reader/",
           "model/config/",
+          "model/guard/",
           "model/signer/",
           // says which settings nothing reads
           "verification/settings/",

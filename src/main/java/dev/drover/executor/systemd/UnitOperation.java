@@ -3,6 +3,7 @@ package dev.drover.executor.systemd;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.StopWaiver;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.guard.GuardedUnits;
@@ -116,7 +117,7 @@ abstract class UnitOperation {
     }
     boolean signsOnceStarted =
         !options.getOrDefault(SignerConfig.MARGIN, "").isEmpty()
-            && !ValueParser.isTrue(options.getOrDefault("promotable", ""));
+            && !ResourceConfig.isPromotable(options);
     return UnitGuards.find(shared.guardFolder(), unit)
         .or(
             () ->
