@@ -42,6 +42,8 @@ class BuiltInChecksTest {
   private static final String WEB_SIGNS = ofWeb("x-drover-handover-margin: 5s");
   private static final String DB_SIGNS =
       "promotable: true => promotable: true, x-drover-handover-margin: 5s";
+  private static final String SHORT_TIMEOUTS =
+      "defaults: => defaults:\n  operation: {timeout: 20s}";
   private static final String NO_FENCING = "option: fencing-enabled: false";
   private static final String NO_EFFECT = "setting-without-effect";
   private static final String CLONED_UNIT =
@@ -454,8 +456,11 @@ class BuiltInChecksTest {
               .butNot("systemd:web => systemd:peertube"),
           reports("signer-without-handover", "web", ofWeb("x-drover-other-signer-exit-codes: 2"))
               .butNot(WEB_SIGNS),
-          reports("protection-absent", "web", WEB_SIGNS)
-              .butNot(ofWeb("x-drover-handover-margin: 5s, x-drover-refuse-foreign-starts: true"))
+          reports(
+                  "protection-absent",
+                  "web",
+                  ofWeb("x-drover-handover-margin: 5s, x-drover-refuse-foreign-starts: false"))
+              .butNot(WEB_SIGNS)
               .butNot(),
           reports("handover-margin-invalid", "web", ofWeb("x-drover-handover-margin: 0s"))
               .butNot(WEB_SIGNS),
@@ -692,18 +697,43 @@ class BuiltInChecksTest {
                   "resource: {clone: c, options: {promotable: true}, of: {group: g, members: [{primitive: p, agent: \"ocf:test:p\", operations: {monitor: {interval: 5s, role: Started}}}]}}")
               .unless("role: Started => role: Unpromoted"),
           reports("no-promoted-monitor", "db", "10s, role: Promoted => 10s, role: Stopped", Change.CIB).fixed(),
-          reports("stop-timeout-too-short", "ip", new AdvisedTimeout("ip", "stop", 60_000))
+          reports(
+                  "stop-timeout-too-short",
+                  "ip",
+                  SHORT_TIMEOUTS,
+                  new AdvisedTimeout("ip", "stop", 60_000))
               .fixed()
-              .unless("defaults: => defaults:\n  operation: {timeout: 1min}"),
-          reports("stop-timeout-too-short", "web", unit("simple", "web", "", 90_000))
+              .unless("timeout: 20s => timeout: 1min")
+              .butNot(new AdvisedTimeout("ip", "stop", 60_000)),
+          reports(
+                  "stop-timeout-too-short",
+                  "web",
+                  SHORT_TIMEOUTS,
+                  unit("simple", "web", "", 90_000))
               .fixed()
-              .butNot(unit("simple", "web", "", 0)),
-          reports("stop-timeout-too-short", "web", unit("oneshot", "up", "down", 90_000))
-              .butNot(unit("oneshot", "up", "down", 10_000)),
-          reports("timeout-too-short", "ip", new AdvisedTimeout("ip", "monitor", 30_000))
+              .butNot(SHORT_TIMEOUTS, unit("simple", "web", "", 0))
+              .butNot(unit("simple", "web", "", 90_000)),
+          reports(
+                  "stop-timeout-too-short",
+                  "web",
+                  SHORT_TIMEOUTS,
+                  unit("oneshot", "up", "down", 90_000))
+              .butNot(SHORT_TIMEOUTS, unit("oneshot", "up", "down", 10_000))
+              .butNot(unit("oneshot", "up", "down", 90_000)),
+          reports(
+                  "timeout-too-short",
+                  "ip",
+                  SHORT_TIMEOUTS,
+                  new AdvisedTimeout("ip", "monitor", 30_000))
               .fixed()
-              .butNot(new AdvisedTimeout("ip", "promote", 30_000)),
-          reports("timeout-too-short", "db", new AdvisedTimeout("db", "promote", 30_000)).fixed(),
+              .butNot(SHORT_TIMEOUTS, new AdvisedTimeout("ip", "promote", 30_000))
+              .butNot(new AdvisedTimeout("ip", "monitor", 30_000)),
+          reports(
+                  "timeout-too-short",
+                  "db",
+                  SHORT_TIMEOUTS,
+                  new AdvisedTimeout("db", "promote", 30_000))
+              .fixed(),
           reports(
                   "failure-timeout-too-short",
                   "web",
@@ -830,11 +860,6 @@ class BuiltInChecksTest {
           reports("secret-file-missing", "off-a", new MissingSecretFile("off-a", "b", "password"))
               .butNot(),
           reports(
-                  "started-by-other-unit",
-                  "web",
-                  new StartedByOtherUnit("web", "a", "exporter.service (Wants=)", true))
-              .butNot(new StartedByOtherUnit("web", "a", "web.socket (trigger)", false)),
-          reports(
                   "stop-undone-by-trigger",
                   "web",
                   new StartedByOtherUnit("web", "a", "web.socket (trigger)", false))
@@ -845,7 +870,8 @@ class BuiltInChecksTest {
                   "unit-hides-containers",
                   "web",
                   unit("oneshot", "/usr/bin/docker compose -f x.yml up -d", "", 0))
-              .unless(ofWeb("x-drover-refuse-foreign-starts: true"))
+              .butNot(
+                  unit("oneshot", "/usr/bin/docker compose -f x.yml up -d", "", 0).withGuard(true))
               .butNot(unit("simple", "/usr/bin/docker run web", "", 0))
               .butNot(unit("oneshot", "/usr/sbin/nft -f /etc/docker.nft", "", 0)),
           reports("unit-hides-containers", "web", unit("oneshot", "/opt/up", "docker stop web", 0))

@@ -289,6 +289,7 @@ record ServiceState(
     return Stream.of("Requires", "BindsTo", "Wants")
         .flatMap(this::texts)
         .filter(earlier::contains)
+        .filter(name -> !GuardFiles.isExplainer(name))
         .toList();
   }
 
@@ -367,7 +368,7 @@ record ServiceState(
     return variant == null ? null : variant.getValue();
   }
 
-  private long number(String name) {
+  long number(String name) {
     return property(name) instanceof Number number ? number.longValue() : 0;
   }
 
