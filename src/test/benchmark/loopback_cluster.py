@@ -43,7 +43,7 @@ class Cluster:
         self.await_condition("has no leader", lambda: " leads" in self.logs(), 0.2)
         self.await_quiet()
         (self.work / "cluster.yaml").write_text(self.configuration())
-        self.drover("config", "apply", "--wait=1min", "cluster.yaml")
+        self.drover("config", "apply", "--force", "--wait=1min", "cluster.yaml")
         self.await_quiet()
 
     def configuration(self):

@@ -22,10 +22,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param problem why none was tried; null if that is not so
  * @param isAnyRunning whether, in that case, the resource of one of the checks runs
+ * @param isLate whether the check of a running resource has given no result in time
  */
 public record ChangedChecks(
-    List<CheckTrial> trials, @Nullable String problem, boolean isAnyRunning) {
-  static final ChangedChecks NONE = new ChangedChecks(List.of(), null, false);
+    List<CheckTrial> trials, @Nullable String problem, boolean isAnyRunning, boolean isLate) {
+  static final ChangedChecks NONE = new ChangedChecks(List.of(), null, false, false);
 
   private static final int MAX_LINES = 10;
 
@@ -49,10 +50,15 @@ public record ChangedChecks(
     String refusal = response.text().lines().findFirst().orElse("no response");
     Optional<CheckTrial.Batch> batch = JsonResponse.read(response, CheckTrial.Batch.class);
     if (batch.isPresent()) {
-      return new ChangedChecks(batch.get().trials(), null, false);
+      return new ChangedChecks(
+          batch.get().trials(), null, false, Boolean.TRUE.equals(batch.get().isLate()));
     }
     boolean isAnyRunning = !new ClusterWait(store).outcome(resources).roles().isEmpty();
-    return new ChangedChecks(List.of(), refusal, isAnyRunning);
+    return new ChangedChecks(
+        List.of(),
+        refusal,
+        isAnyRunning,
+        isAnyRunning && response.exitCode() == CommandResponse.UNAVAILABLE);
   }
 
   /** Adds warnings to a successful preview. */
@@ -91,20 +97,36 @@ public record ChangedChecks(
     return lines;
   }
 
-  /** Returns the rejection if a check has failed, or that of a running service was not tried. */
-  Optional<CommandResponse> findRejection(String option) {
-    return reject(describeFailures(), "correct the check", option)
-        .or(() -> reject(describeUntried(), "remove that cause", option));
+  /** Describes the checks that have failed, with a hint; empty if none has. */
+  Optional<String> findFailures() {
+    List<String> failures = describeFailures();
+    return failures.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "the %s%nhint: correct the check".formatted(String.join("\nand the ", failures)));
   }
 
-  private static Optional<CommandResponse> reject(
-      List<String> causes, String remedy, String option) {
+  /**
+   * Returns a guard's rejection if a check has failed, or that of a running service was not tried.
+   */
+  Optional<CommandResponse> findRejection(String option) {
+    return reject(
+            describeFailures(),
+            "correct the check, or use `--force` instead of `%s` to accept that".formatted(option))
+        .or(
+            () ->
+                reject(
+                    describeUntried(),
+                    "remove that cause, or omit `%s` to accept that".formatted(option)));
+  }
+
+  private static Optional<CommandResponse> reject(List<String> causes, String hint) {
     return causes.isEmpty()
         ? Optional.empty()
         : Optional.of(
             CommandResponse.rejected(
-                "nothing was changed, because the %s\nhint: %s, or omit `%s` to accept that"
-                    .formatted(String.join("\nand the ", causes), remedy, option)));
+                "nothing was changed, because the %s\nhint: %s"
+                    .formatted(String.join("\nand the ", causes), hint)));
   }
 
   /** A trial has a node only if its resource runs there. */

@@ -73,6 +73,7 @@ public record ClusterBackup(
         snapshot.configurationText(),
         snapshot.overrides().stream()
             .filter(each -> !each.belongsToSwitchover() && !each.isRestart())
+            .filter(each -> !each.belongsToDeparture())
             .toList(),
         new TreeMap<>(snapshot.rules()),
         snapshot.status().tickets().stream()

@@ -92,7 +92,11 @@ public final class ClusterRestoration {
     Result result =
         new ConfigurationChange(store, mode)
             .carryOut(
-                new Target(text, Set.of(), plan.describe(present, backup)),
+                new Target(
+                    text,
+                    Set.of(),
+                    plan.describe(present, backup),
+                    ConfigurationChange.Origin.BACKUP),
                 () ->
                     isPreviewed
                         ? store.request(new PreviewConfiguration(file, changes, true))

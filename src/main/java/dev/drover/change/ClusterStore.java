@@ -23,14 +23,20 @@ import dev.drover.protocol.ResponseData.CommittedChange;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the configuration of a running cluster. */
 public final class ClusterStore implements ConfigurationStore {
+
+  private static final String APPLIED = "applied, the configuration's index is ";
 
   private final SiteConfiguration site;
   private final ClusterSession session;
@@ -87,7 +93,8 @@ public final class ClusterStore implements ConfigurationStore {
     return site.nodeList().wasRemoved(node);
   }
 
-  boolean isForced() {
+  @Override
+  public boolean isForced() {
     return isForced;
   }
 
@@ -191,12 +198,43 @@ public final class ClusterStore implements ConfigurationStore {
   @Override
   public CommandResponse preview(
       ConfigurationText configuration,
-      List<ConfigurationOverride> removedOverrides,
+      List<ConfigurationOverride> overrideChanges,
       boolean isForAdministrators)
       throws IOException {
-    return request(
-        new PreviewConfiguration(
-            toFile(configuration), removals(removedOverrides), isForAdministrators));
+    List<ConfigurationOverride> changes = new ArrayList<>(removals(overrideChanges));
+    changes.addAll(additions(overrideChanges));
+    return request(new PreviewConfiguration(toFile(configuration), changes, isForAdministrators));
+  }
+
+  @Override
+  public Optional<List<ConfigurationOverride>> stopOverrides() {
+    return Optional.of(shown.stops());
+  }
+
+  @Override
+  public Optional<CommandResponse> checkStops(
+      ConfigurationText configuration, List<ConfigurationOverride> named)
+      throws IOException, InputException {
+    return configuration.text().equals(shown.text())
+        ? Optional.empty()
+        : compareStops(configuration, named).findRejection().map(CommandResponse::rejected);
+  }
+
+  /** Compares the stops of the text that was read last with those of another one. */
+  OperatorStops compareStops(ConfigurationText configuration, List<ConfigurationOverride> named)
+      throws IOException, InputException {
+    return new OperatorStops(
+        shown, configurationIn(shown.text()), configurationIn(configuration.text()), named);
+  }
+
+  @Override
+  public Optional<String> findOmittedServices(ConfigurationText configuration, Set<String> mayStop)
+      throws IOException, InputException {
+    return OmittedServices.find(
+        configurationIn(shown.text()),
+        configurationIn(configuration.text()),
+        mayStop,
+        new ClusterWait(this));
   }
 
   @Override
@@ -212,19 +250,43 @@ public final class ClusterStore implements ConfigurationStore {
 
   @Override
   public CommandResponse replace(
-      ConfigurationText configuration, List<ConfigurationOverride> removedOverrides)
-      throws IOException {
-    if (!configuration.text().equals(shown.text())) {
-      return apply(
-          new ApplyConfiguration(toFile(configuration), shown.index(), removals(removedOverrides)));
+      ConfigurationText configuration, List<ConfigurationOverride> overrideChanges)
+      throws IOException, InputException {
+    List<ConfigurationOverride> removals = removals(overrideChanges);
+    if (configuration.text().equals(shown.text())) {
+      add(additions(overrideChanges));
+      removeOverrides(overrideChanges.stream().filter(each -> each.value() == null).toList());
+      read();
+      return CommandResponse.ok(APPLIED + shown.index());
     }
-    if (!removedOverrides.isEmpty()) {
-      removeOverrides(removedOverrides);
+    List<ConfigurationOverride> stated =
+        compareStops(configuration, overrideChanges).statedByFiles();
+    CommandResponse response =
+        apply(new ApplyConfiguration(toFile(configuration), shown.index(), removals, stated));
+    if (response.succeeded()) {
+      add(additions(overrideChanges));
     }
-    return CommandResponse.ok("removed the override of this value");
+    return response;
+  }
+
+  /** Makes overrides. Those with the same setting take effect together. */
+  private void add(List<ConfigurationOverride> additions) throws IOException {
+    Map<ConfigurationOverride, List<String>> targets = new LinkedHashMap<>();
+    for (ConfigurationOverride each : additions) {
+      targets.computeIfAbsent(each.withTarget(""), first -> new ArrayList<>()).add(each.target());
+    }
+    for (var setting : targets.entrySet()) {
+      List<String> all = setting.getValue();
+      send(
+          new OverrideConfiguration(
+              setting.getKey().withTarget(all.get(0)), all.subList(1, all.size())));
+    }
   }
 
   private void removeOverrides(List<ConfigurationOverride> removed) throws IOException {
+    if (removed.isEmpty()) {
+      return;
+    }
     List<ConfigurationOverride> before = overrides();
     read();
     for (ConfigurationOverride override : removed) {
@@ -250,8 +312,8 @@ public final class ClusterStore implements ConfigurationStore {
         shown.overrides().stream()
             .filter(each -> change.removals().stream().noneMatch(each::hasSameSubject))
             .toList();
-    shown = new ShownConfiguration(index, change.file().text(), remaining);
-    return response.withText("applied, the configuration's index is " + index + warning);
+    shown = new ShownConfiguration(index, change.file().text(), remaining, change.statedStops());
+    return response.withText(APPLIED + index + warning);
   }
 
   /** Returns a further line for a message if that fails, which must not prevent a change. */
@@ -265,13 +327,25 @@ public final class ClusterStore implements ConfigurationStore {
   }
 
   @Override
-  public List<ConfigurationOverride> findOverrides(List<ConfigurationOverride> overrides) {
-    return overrides.stream().filter(each -> !removals(List.of(each)).isEmpty()).toList();
+  public List<ConfigurationOverride> findEffective(List<ConfigurationOverride> changes) {
+    return changes.stream()
+        .filter(
+            each ->
+                each.value() == null
+                    ? !removals(List.of(each)).isEmpty()
+                    : !overrides().contains(each))
+        .toList();
   }
 
-  private List<ConfigurationOverride> removals(List<ConfigurationOverride> overrides) {
+  private static List<ConfigurationOverride> additions(List<ConfigurationOverride> changes) {
+    return changes.stream().filter(each -> each.value() != null).toList();
+  }
+
+  private List<ConfigurationOverride> removals(List<ConfigurationOverride> changes) {
     return shown.overrides().stream()
-        .filter(present -> overrides.stream().anyMatch(each -> covers(each, present)))
+        .filter(
+            present ->
+                changes.stream().anyMatch(each -> each.value() == null && covers(each, present)))
         .map(ConfigurationOverride::removal)
         .toList();
   }

@@ -190,6 +190,25 @@ public final class ClusterWait {
     return primitives;
   }
 
+  /** Returns the resources that are active or starting, or have such a member. */
+  Set<String> findActiveResources() throws IOException, InputException {
+    Set<String> names = new HashSet<>();
+    YamlNodes.mapItems(YamlNodes.get(readStatus(), "resources"))
+        .forEach(resource -> addIfActive(resource, names));
+    return names;
+  }
+
+  private static boolean addIfActive(YamlNode.Mapping resource, Set<String> names) {
+    boolean isActive = YamlNodes.get(resource, "activeOn") != null || hasOperation(resource);
+    for (YamlNode.Mapping member : YamlNodes.mapItems(YamlNodes.get(resource, "members"))) {
+      isActive |= addIfActive(member, names);
+    }
+    if (isActive) {
+      names.add(primitiveIn(resource, "name"));
+    }
+    return isActive;
+  }
+
   /** Returns where some resources run now. */
   public Outcome outcome(Set<String> names) throws IOException, InputException {
     YamlNode.Mapping report = store.readStatus();

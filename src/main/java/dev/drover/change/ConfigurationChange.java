@@ -3,9 +3,9 @@ package dev.drover.change;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.change.edit.ClusterDocument;
 import dev.drover.change.edit.ConfigurationEdit;
+import dev.drover.change.edit.StopOverrides;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
-import dev.drover.format.yaml.YamlEditor;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
@@ -16,6 +16,7 @@ import dev.drover.state.ConfigurationOverride;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -128,7 +129,12 @@ public final class ConfigurationChange {
   }
 
   /** The parts of a {@link Result} that are known before the change is tried. */
-  record Target(ConfigurationText configuration, Set<String> subjects, List<String> notes) {
+  record Target(
+      ConfigurationText configuration, Set<String> subjects, List<String> notes, Origin origin) {
+    Target(ConfigurationText configuration, Set<String> subjects, List<String> notes) {
+      this(configuration, subjects, notes, Origin.COMMAND);
+    }
+
     private Result toResult(CommandResponse response, Status status, CommandResponse preview) {
       return new Result(
           response.exitCode(),
@@ -142,13 +148,32 @@ public final class ConfigurationChange {
     }
   }
 
+  /** Lists where a new text can come from. */
+  enum Origin {
+    /** A command names what it changes. */
+    COMMAND,
+    /** A file may omit a service by mistake. */
+    FILE,
+    /** A cluster has run with the text of a backup, and no harm holds its restore up. */
+    BACKUP
+  }
+
   /** Previews or commits a change. */
   interface Step {
     CommandResponse run() throws IOException, InputException;
   }
 
+  /**
+   * The outcome of an edit.
+   *
+   * @param overrideChanges the overrides that it ends, and the stops that it makes
+   */
   private record EditedText(
-      ConfigurationText configuration, ClusterDocument document, boolean isForAdministrators) {}
+      ConfigurationText configuration,
+      ClusterDocument document,
+      boolean isForAdministrators,
+      List<ConfigurationOverride> overrideChanges,
+      Origin origin) {}
 
   /** Applies an edit. Starts again if the configuration changes concurrently. */
   public Result run(ConfigurationEdit edit) throws IOException, InputException {
@@ -174,7 +199,11 @@ public final class ConfigurationChange {
           ConfigurationText after = replacement.of(before, notes);
           ClusterDocument document = after.toDocument();
           notes.forEach(document::addNote);
-          return new EditedText(after, document, true);
+          List<ConfigurationOverride> removals =
+              store instanceof ClusterStore cluster && !after.equals(before)
+                  ? cluster.compareStops(after, List.of()).removalsOfOpposites()
+                  : List.of();
+          return new EditedText(after, document, true, removals, Origin.FILE);
         });
   }
 
@@ -198,9 +227,13 @@ public final class ConfigurationChange {
   private Result apply(ConfigurationText before, EditedText edited)
       throws IOException, InputException {
     ConfigurationText after = edited.configuration;
-    Target target = new Target(after, edited.document.subjects(), edited.document.notes());
-    List<ConfigurationOverride> overrides =
-        store.findOverrides(edited.document.replacedOverrides());
+    Target target =
+        new Target(after, edited.document.subjects(), edited.document.notes(), edited.origin);
+    Optional<CommandResponse> undoneStop = store.checkStops(after, edited.overrideChanges);
+    if (undoneStop.isPresent()) {
+      return rejected(target, undoneStop.get());
+    }
+    List<ConfigurationOverride> overrides = store.findEffective(edited.overrideChanges);
     if (after.text().equals(before.text()) && overrides.isEmpty()) {
       return unchanged(target);
     }
@@ -257,11 +290,16 @@ public final class ConfigurationChange {
               .judge(effect.result().preview(), store.findUnpredictable(target.subjects))
               .orElse(effect);
     }
-    if (needsPreview && verdict.succeeded()) {
+    if (needsPreview && (verdict.succeeded() || KnownHarms.isDanger(verdict))) {
       ChangedChecks checks = store.tryChangedChecks(target.configuration);
-      effect = checks.addTo(effect);
-      if (mode.isGuarded()) {
+      if (verdict.succeeded()) {
+        effect = checks.addTo(effect);
+      }
+      if (mode.isGuarded() && verdict.succeeded() && (store.isForced() || !checks.isLate())) {
         verdict = checks.findRejection(mode.guardOption()).orElse(verdict);
+      }
+      if (target.origin != Origin.BACKUP && !store.isForced()) {
+        verdict = KnownHarms.judge(verdict, findOmittedServices(target), checks);
       }
     }
     if (!verdict.succeeded()) {
@@ -278,31 +316,35 @@ public final class ConfigurationChange {
     return target.toResult(response, response.succeeded() ? Status.APPLIED : Status.FAILED, effect);
   }
 
-  private static EditedText edit(ConfigurationText before, ConfigurationEdit edit)
+  private Optional<String> findOmittedServices(Target target) throws IOException, InputException {
+    return target.origin == Origin.FILE
+        ? store.findOmittedServices(target.configuration, mode.outages().exempt())
+        : Optional.empty();
+  }
+
+  /**
+   * Edits a text. In a cluster, each stop of the edit becomes an override. If the edit changes
+   * anything else, the text gets the stops too, so that no resource can start in between.
+   */
+  private EditedText edit(ConfigurationText before, ConfigurationEdit edit)
       throws IOException, InputException {
     // Problems of the old text are reported with their positions in it.
     Configuration former = before.readState().configuration();
-    ClusterDocument[] document = new ClusterDocument[1];
-    YamlEditor.Change change =
-        root -> {
-          document[0] = new ClusterDocument(before.name(), root);
-          document[0].setStored(former, before.isCib());
-          edit.apply(document[0]);
-          return document[0].root();
-        };
-    String text =
-        before.isCib()
-            ? CibConversion.edit(
-                before,
-                change,
-                note -> document[0].addNote(note),
-                () -> document[0].unknownOptions())
-            : YamlEditor.edit(before.text(), before.name(), change);
-    ConfigurationText after = new ConfigurationText(before.name(), text);
+    Optional<List<ConfigurationOverride>> present = store.stopOverrides();
+    TextEdit whole =
+        TextEdit.run(before, former, edit, new StopOverrides(present.orElse(List.of()), false));
+    Configuration edited = checkEdited(before, whole.text());
+    ConfigurationText after = whole.text();
+    if (present.isPresent() && !whole.document().stops().requested().isEmpty()) {
+      TextEdit rest = TextEdit.run(before, former, edit, new StopOverrides(present.get(), true));
+      after = rest.text().equals(before) ? before : after;
+    }
     return new EditedText(
         after,
-        document[0],
-        !OperatingSettings.isOnlyDifference(former, checkEdited(before, after)));
+        whole.document(),
+        !OperatingSettings.isOnlyDifference(former, edited),
+        whole.overrideChanges(former, edited),
+        Origin.COMMAND);
   }
 
   /** Reads an edited text. Its problems have no positions, because nobody sees that text. */

@@ -15,6 +15,7 @@ import dev.drover.state.ConfigurationOverride;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -68,12 +69,12 @@ public interface ConfigurationStore extends AutoCloseable {
   /**
    * Returns what a configuration would change, as {@code config apply --dry-run} prints it.
    *
-   * @param removedOverrides the overrides that would be removed
+   * @param overrideChanges the overrides that would be removed, and the stops that would be made
    * @param isForAdministrators whether a change follows that needs the role {@code administer}
    */
   CommandResponse preview(
       ConfigurationText configuration,
-      List<ConfigurationOverride> removedOverrides,
+      List<ConfigurationOverride> overrideChanges,
       boolean isForAdministrators)
       throws IOException, InputException;
 
@@ -100,12 +101,40 @@ public interface ConfigurationStore extends AutoCloseable {
     return ChangedChecks.NONE;
   }
 
-  /** Replaces the configuration and removes overrides, unless it has changed since it was read. */
-  CommandResponse replace(ConfigurationText configuration, List<ConfigurationOverride> removed)
+  /** Returns the stops that are kept apart from the text; empty if the store has only a text. */
+  default Optional<List<ConfigurationOverride>> stopOverrides() {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the rejection of a configuration that would undo an operator's stop.
+   *
+   * @param named the settings that the command sets or removes by name
+   */
+  default Optional<CommandResponse> checkStops(
+      ConfigurationText configuration, List<ConfigurationOverride> named)
+      throws IOException, InputException {
+    return Optional.empty();
+  }
+
+  /** Describes the running services that a configuration omits. Nothing runs in a file. */
+  default Optional<String> findOmittedServices(ConfigurationText configuration, Set<String> mayStop)
+      throws IOException, InputException {
+    return Optional.empty();
+  }
+
+  /** Whether the operator has given {@code --force}. */
+  default boolean isForced() {
+    return false;
+  }
+
+  /** Replaces the configuration, unless it has changed since it was read, and changes overrides. */
+  CommandResponse replace(
+      ConfigurationText configuration, List<ConfigurationOverride> overrideChanges)
       throws IOException, InputException;
 
-  /** Returns those of the given overrides that are in effect. A file has none. */
-  default List<ConfigurationOverride> findOverrides(List<ConfigurationOverride> overrides) {
+  /** Returns those changes of overrides that would have an effect. A file has no overrides. */
+  default List<ConfigurationOverride> findEffective(List<ConfigurationOverride> changes) {
     return List.of();
   }
 

@@ -11,9 +11,11 @@ import dev.drover.format.yaml.ClusterFileMerger;
 import dev.drover.format.yaml.ClusterFileMerger.MergeResult;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SettingSet;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
+import dev.drover.state.ConfigurationOverride;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,16 +71,25 @@ public record FileApplication(
                     "warning: the cluster ignores `%s`, which was removed from it"
                         .formatted(node)));
     List<Difference> differences = ShownConfiguration.differences(before, after, store::request);
-    boolean isStored = expectedIndex == null && text.text().equals(present.text());
+    OperatorStops stops = store.compareStops(text, List.of());
+    List<ConfigurationOverride> removals = stops.removalsOfOpposites();
+    boolean isStored =
+        expectedIndex == null && text.text().equals(present.text()) && removals.isEmpty();
     var preview =
-        new PreviewConfiguration(store.toFile(text), List.of(), !mode.isSimulation(), true);
+        new PreviewConfiguration(store.toFile(text), removals, !mode.isSimulation(), true);
     long index = expectedIndex == null ? present.index() : expectedIndex;
+    var application =
+        new ApplyConfiguration(preview.file(), index, removals, stops.statedByFiles());
+    ConfigurationChange change = new ConfigurationChange(store, mode);
+    Target target = new Target(text, Set.of(), notes, ConfigurationChange.Origin.FILE);
+    Optional<CommandResponse> undoneStop = store.checkStops(text, List.of());
     Result result =
-        new ConfigurationChange(store, mode)
-            .carryOut(
-                new Target(text, Set.of(), notes),
+        undoneStop.isPresent()
+            ? change.rejected(target, undoneStop.get())
+            : change.carryOut(
+                target,
                 () -> store.request(preview),
-                isStored ? null : () -> store.apply(new ApplyConfiguration(preview.file(), index)));
+                isStored ? null : () -> store.apply(application));
     Set<String> changed =
         after.resources().stream()
             .filter(resource -> !before.resources().contains(resource))
@@ -87,7 +98,10 @@ public record FileApplication(
     if (result.isApplied()) {
       store.keepCheckpoint();
     }
-    return new Outcome(result.with(changed, text), isFirst || !differences.isEmpty(), differences);
+    return new Outcome(
+        result.with(changed, text),
+        isFirst || !differences.isEmpty() || !removals.isEmpty(),
+        differences);
   }
 
   private static String nameOf(Configuration configuration) {

@@ -39,6 +39,11 @@ public record LocationChange(LocationRequest request) {
   /** Returns the change of a file. The state in the file says where the resource runs. */
   public ConfigurationEdit toEdit(ClusterState state, Supplier<Scheduler> scheduler)
       throws FailedCommandException {
+    if (request.isDeparture()) {
+      throw new FailedCommandException(
+          CommandResponse.invalid(
+              "a move without a node needs a running cluster, which ends its ban\nhint: name a node, add `--for`, or use `drover resource ban`"));
+    }
     Instant now = Instant.now();
     Supplier<ClusterAssessment> assessment = () -> scheduler.get().decide(state, now).assessment();
     try {
@@ -69,6 +74,17 @@ public record LocationChange(LocationRequest request) {
   public Result send(ClusterStore store, Mode mode, CommandGuard guard)
       throws IOException, InputException {
     ConfigurationText present = store.read();
+    if (request.isDeparture() && store.shown().isFromOlderLeader()) {
+      // That leader would never end the ban.
+      return new LocationChange(
+              new LocationRequest(
+                  request.resource(),
+                  null,
+                  request.score(),
+                  request.role(),
+                  LocationRequest.DEPARTURE_LIMIT))
+          .send(store, mode, guard);
+    }
     Set<String> subjects = subjects(present);
     ConfigurationChange change = new ConfigurationChange(store, mode);
     var expiry = Stream.ofNullable(request.duration()).map(DurationFormat::format);

@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * Says which running services a change must not leave down.
  *
- * @param exempt the services that may be down all the same
+ * @param exempt the services that may be down all the same, and that a file may omit
  */
 public record OutageLimit(Source source, Set<String> exempt) {
   public static final OutageLimit NONE = new OutageLimit(Source.NONE, Set.of());

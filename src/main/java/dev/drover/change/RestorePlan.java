@@ -10,6 +10,7 @@ import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.EligibilityRecord;
 import dev.drover.state.ListedNodes;
 import dev.drover.state.OperatorRevocation;
+import dev.drover.state.StopOption;
 import dev.drover.transport.peer.NodeList;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What must change so that a cluster becomes as in a backup. Operators who were removed since then
- * stay removed, and a configured cluster keeps what it knows about the disks of DRBD.
+ * stay removed, resources stay stopped or unmanaged if a command has made them so, and a configured
+ * cluster keeps what it knows about the disks of DRBD.
  *
  * @param overrides those to make, and removals of others
  * @param records the records of eligibility in the cluster or the backup, which are voided
@@ -50,6 +52,7 @@ public record RestorePlan(
     List<ConfigurationOverride> overrides = new ArrayList<>();
     for (ConfigurationOverride override : present.overrides()) {
       if (!OperatorRevocation.isRevocation(override)
+          && !isStopOfResource(override)
           && !DrbdFencing.isMark(override)
           && !EligibilityRecord.isPart(override)
           && !isScoreOfAny(records, override)
@@ -59,6 +62,7 @@ public record RestorePlan(
     }
     for (ConfigurationOverride override : backup.overrides()) {
       if (hasSubject(configuration, override)
+          && present.overrides().stream().noneMatch(other -> outweighs(other, override))
           && !belongsToAny(records, override)
           && !isScoreOfAny(records, override)
           && (present.configuration().isBlank() || !DrbdFencing.isMark(override))
@@ -73,6 +77,18 @@ public record RestorePlan(
         overrides,
         records,
         toVoiding(records, RemoteNodes.declaredIn(configuration)));
+  }
+
+  /** A signer may have been disabled since the backup, because its key signs elsewhere. */
+  private static boolean isStopOfResource(ConfigurationOverride override) {
+    return override.kind() == ConfigurationOverride.Kind.RESOURCE_OPTION
+        && StopOption.isStop(override);
+  }
+
+  private static boolean outweighs(ConfigurationOverride present, ConfigurationOverride saved) {
+    return isStopOfResource(present)
+        && present.hasSameSubject(saved)
+        && StopOption.of(present).orElseThrow().covers(present.value(), saved.value());
   }
 
   private static List<EligibilityRecord> findRecords(ClusterBackup present, ClusterBackup backup) {
@@ -131,6 +147,14 @@ public record RestorePlan(
   List<String> describe(ClusterBackup present, ClusterBackup backup) {
     List<String> lines = new ArrayList<>(overrides.isEmpty() ? List.of() : List.of("Overrides:"));
     overrides.forEach(override -> lines.add("  " + override.describe()));
+    present.overrides().stream()
+        .filter(RestorePlan::isStopOfResource)
+        .filter(stop -> backup.overrides().stream().noneMatch(stop::hasSameSubject))
+        .forEach(
+            stop ->
+                lines.add(
+                    "%s, which only `%s` ends."
+                        .formatted(StopOption.describe(stop), StopCommands.toEnd(stop))));
     records.forEach(
         record ->
             lines.add(

@@ -14,6 +14,7 @@ import dev.drover.protocol.OperatorRequest.ShowAgentMetadata;
 import dev.drover.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.protocol.ResponseData.ConfigurationState;
 import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.StopOption;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A configuration file of a cluster, with the log index at which it was read.
@@ -28,8 +30,13 @@ import java.util.stream.Stream;
  * @param index the index of the last change, by a file or a command; 0 if unknown
  * @param text the text of the file, without the comments that {@code config show} adds
  * @param overrides the settings that commands have overridden, without values that may be secret
+ * @param statedStops the stops in the text that a file may drop; null if the leader does not say
  */
-public record ShownConfiguration(long index, String text, List<ConfigurationOverride> overrides) {
+public record ShownConfiguration(
+    long index,
+    String text,
+    List<ConfigurationOverride> overrides,
+    @Nullable List<ConfigurationOverride> statedStops) {
 
   private static final int HASH_LENGTH = 4;
 
@@ -38,7 +45,7 @@ public record ShownConfiguration(long index, String text, List<ConfigurationOver
 
   /** Creates a configuration without overrides. */
   public ShownConfiguration(long index, String text) {
-    this(index, text, List.of());
+    this(index, text, List.of(), null);
   }
 
   /**
@@ -57,7 +64,32 @@ public record ShownConfiguration(long index, String text, List<ConfigurationOver
     return new ShownConfiguration(
         state.index(),
         shown.substring(0, shown.length() - state.commentLength()),
-        state.overrides());
+        state.overrides(),
+        state.statedStops());
+  }
+
+  /** Whether the leader has a protocol version before 8. */
+  boolean isFromOlderLeader() {
+    return statedStops == null;
+  }
+
+  /**
+   * Returns the overrides that are stops. An older leader hides the values, which count as stops.
+   */
+  public List<ConfigurationOverride> stops() {
+    return overrides.stream()
+        .flatMap(
+            each ->
+                StopOption.of(each)
+                    .map(option -> each.value() == null ? option.toStop(each.target()) : each)
+                    .stream())
+        .filter(StopOption::isStop)
+        .toList();
+  }
+
+  /** Whether a file is known to have added a stop of the text. */
+  boolean isStatedByFile(ConfigurationOverride stop) {
+    return statedStops != null && statedStops.stream().anyMatch(stop::hasSameSubject);
   }
 
   /** Returns a name for the state of the file: its index, and a hash of its text. */

@@ -116,7 +116,7 @@ import picocli.CommandLine.Spec;
       "70:internal error",
       "73:a file cannot be created",
       "74:a file cannot be read or written, or no member is reachable",
-      "75:the time of --wait or --timeout has expired",
+      "75:the time of --wait or --timeout has expired, or a change could not be checked in time",
       "78:the node of a daemon was removed"
     })
 public final class Drover implements Runnable {

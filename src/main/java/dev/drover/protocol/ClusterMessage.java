@@ -224,6 +224,9 @@ public sealed interface ClusterMessage {
     /** No member can carry out the command now; {@code EX_UNAVAILABLE} in {@code sysexits.h}. */
     public static final int UNAVAILABLE = 69;
 
+    /** The cluster was too slow or too busy, and has changed nothing. */
+    public static final int TIMED_OUT = 75;
+
     /** Creates a response without data. */
     public CommandResponse(long requestId, int exitCode, String text) {
       this(requestId, exitCode, text, null);

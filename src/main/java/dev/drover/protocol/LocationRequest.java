@@ -31,6 +31,9 @@ public record LocationRequest(
     @Nullable Score score,
     @Nullable Role role,
     @Nullable Duration duration) {
+  /** The longest time for which a move without a node bans its resource. It exceeds a handover. */
+  public static final Duration DEPARTURE_LIMIT = Duration.ofHours(1);
+
   /** Returns the request that clears all moves and bans of a resource. */
   public static LocationRequest toClear(String resource) {
     return new LocationRequest(resource, null, null, null, null);
@@ -38,7 +41,7 @@ public record LocationRequest(
 
   /**
    * Returns the override that carries out a move or ban. A move without a node bans the resource
-   * from its current node, as {@code crm_resource} does.
+   * from its current node until it has moved, or for the given time.
    *
    * @throws IllegalArgumentException if a name is unknown, or the current node is ambiguous
    */
@@ -53,9 +56,17 @@ public record LocationRequest(
                 target,
                 String.valueOf(node == null ? Score.MINUS_INFINITY : score))
             .withRole(role);
+    if (isDeparture()) {
+      return override.forDeparture(now.plus(DEPARTURE_LIMIT).truncatedTo(ChronoUnit.SECONDS));
+    }
     return duration == null
         ? override
         : override.withEnd(now.plus(duration).truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  /** Whether this is a move that has neither a node nor a duration. */
+  public boolean isDeparture() {
+    return node == null && duration == null && score != null && score.isPositive();
   }
 
   /** Whether the request depends on where the resource runs, or on the roles that it can have. */

@@ -281,7 +281,7 @@ public sealed interface OperatorRequest {
     }
 
     public static PreviewConfiguration read(CommandArguments arguments) {
-      List<ConfigurationOverride> changes = readRemovals(arguments);
+      List<ConfigurationOverride> changes = readRemovals(arguments, "removed");
       for (int i = 0; arguments.has(i + ".kind"); i++) {
         changes.add(
             OverrideConfiguration.read(arguments, i + ".")
@@ -326,27 +326,36 @@ public sealed interface OperatorRequest {
    * Applies a configuration file if the configuration has the expected index.
    *
    * @param removals of the overrides that end with it
+   * @param statedStops the stops in the file that a later file may drop, without their values
    */
   record ApplyConfiguration(
-      ConfigurationFile file, long expectedIndex, List<ConfigurationOverride> removals)
+      ConfigurationFile file,
+      long expectedIndex,
+      List<ConfigurationOverride> removals,
+      List<ConfigurationOverride> statedStops)
       implements OperatorRequest, Change {
     public static final String VERB = "config-apply";
 
     public ApplyConfiguration(ConfigurationFile file, long expectedIndex) {
-      this(file, expectedIndex, List.of());
+      this(file, expectedIndex, List.of(), List.of());
     }
 
     @Override
     public Encoded encode() {
       CommandArguments arguments = ArgumentBinding.write(file).with("expected", expectedIndex);
-      return new Encoded(VERB, arguments.with("removed", writeRemovals(removals)));
+      return new Encoded(
+          VERB,
+          arguments
+              .with("removed", writeRemovals(removals))
+              .with("stated", writeRemovals(statedStops)));
     }
 
     public static ApplyConfiguration read(CommandArguments arguments) {
       return new ApplyConfiguration(
           ArgumentBinding.read(ConfigurationFile.class, arguments),
           arguments.expectedIndex(),
-          readRemovals(arguments));
+          readRemovals(arguments, "removed"),
+          readRemovals(arguments, "stated"));
     }
   }
 
@@ -640,7 +649,7 @@ public sealed interface OperatorRequest {
       implements OperatorRequest, Change {
 
     /** The exit code while operations are pending, after which the command may be repeated. */
-    public static final int BUSY = 75;
+    public static final int BUSY = ClusterMessage.CommandResponse.TIMED_OUT;
   }
 
   /**
@@ -1060,9 +1069,9 @@ public sealed interface OperatorRequest {
     return lines.isEmpty() ? null : String.join("\n", lines);
   }
 
-  private static List<ConfigurationOverride> readRemovals(CommandArguments arguments) {
+  private static List<ConfigurationOverride> readRemovals(CommandArguments arguments, String name) {
     List<ConfigurationOverride> removals = new ArrayList<>();
-    for (String line : arguments.lines("removed")) {
+    for (String line : arguments.lines(name)) {
       String[] words = (line + "\t\t").split("\t", -1);
       Kind kind = OverrideConfiguration.readKind(words[0]);
       removals.add(new ConfigurationOverride(kind, words[1], words[2], null));

@@ -116,9 +116,19 @@ public record ResponseData(
    * @param index the log index of its last change
    * @param commentLength the length of the comment on overrides that follows the file in the text
    * @param overrides the overridden settings, without their values
+   * @param statedStops the stops in the file that another file may drop; null from a leader before
+   *     protocol version 8
    */
   public record ConfigurationState(
-      long index, int commentLength, List<ConfigurationOverride> overrides) {
+      long index,
+      int commentLength,
+      List<ConfigurationOverride> overrides,
+      @Nullable List<ConfigurationOverride> statedStops) {
+    public ConfigurationState(
+        long index, int commentLength, List<ConfigurationOverride> overrides) {
+      this(index, commentLength, overrides, null);
+    }
+
     /** Creates a successful response with this data. */
     public CommandResponse toResponse(String text) {
       return CommandResponse.ok(text).withData(new ResponseData(this, null, null, false, null));

@@ -127,6 +127,7 @@ public final class ClusterStateMachine {
             index,
             change.name(),
             change.text(),
+            change.statedStops(),
             snapshot.overrides(),
             new LastChange(change.author(), change.time()),
             appendEvents(
@@ -217,8 +218,10 @@ public final class ClusterStateMachine {
   }
 
   private void applyOverrides(long index, LogEntry.OverrideChange change) {
+    List<ConfigurationOverride> changes =
+        change.overrides().stream().map(each -> each.withAuthor(change.author())).toList();
     List<ConfigurationOverride> overrides =
-        Overrides.change(snapshot.overrides(), change.overrides(), change.time());
+        Overrides.change(snapshot.overrides(), changes, change.time());
     List<String> events =
         describe(change.overrides(), overrides).map(line -> change.author() + ": " + line).toList();
     replaceSnapshot(
@@ -226,6 +229,7 @@ public final class ClusterStateMachine {
             index,
             snapshot.configurationName(),
             snapshot.configurationText(),
+            snapshot.statedStops(),
             overrides,
             new LastChange(change.author(), change.time()),
             appendEvents(index, change.time(), change.author(), Change.OVERRIDE, events)));

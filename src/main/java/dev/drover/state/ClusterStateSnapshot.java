@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  * @param fencingRecords the latest completed fencings, oldest first
  * @param lastChange the last change of configuration or rules; null if there was none
  * @param nodes the list of nodes; null if it was never changed
+ * @param statedStops the {@linkplain StopOption stops} in the text that a file is known to have
+ *     added, so that a file may drop them; without their values, and null if there are none. Any
+ *     other one may be an operator's. Members before protocol version 8 forget the list, which only
+ *     protects more stops.
  */
 public record ClusterStateSnapshot(
     long index,
@@ -35,7 +39,37 @@ public record ClusterStateSnapshot(
     @StoredName("news") List<ClusterEvent> events,
     @StoredName("fencings") List<FencingRecord> fencingRecords,
     @StoredName("changed") @Nullable LastChange lastChange,
-    @Nullable NodeList nodes) {
+    @Nullable NodeList nodes,
+    @Nullable List<ConfigurationOverride> statedStops) {
+  /** Creates a state in which any stop may be an operator's. */
+  public ClusterStateSnapshot(
+      long index,
+      long configurationIndex,
+      String configurationName,
+      String configurationText,
+      List<ConfigurationOverride> overrides,
+      long rulesIndex,
+      Map<String, String> rules,
+      ReportedClusterStatus status,
+      List<ClusterEvent> events,
+      List<FencingRecord> fencingRecords,
+      @Nullable LastChange lastChange,
+      @Nullable NodeList nodes) {
+    this(
+        index,
+        configurationIndex,
+        configurationName,
+        configurationText,
+        overrides,
+        rulesIndex,
+        rules,
+        status,
+        events,
+        fencingRecords,
+        lastChange,
+        nodes,
+        null);
+  }
 
   /** Returns when the list of nodes changed last, in milliseconds since 1970; null if unknown. */
   public @Nullable Long findLastChangeOfNodes() {
@@ -65,7 +99,8 @@ public record ClusterStateSnapshot(
         newEvents,
         fencingRecords,
         lastChange,
-        newNodes);
+        newNodes,
+        statedStops);
   }
 
   /** Returns the state of a new cluster. */
@@ -99,6 +134,7 @@ public record ClusterStateSnapshot(
       long newIndex,
       String newName,
       String newText,
+      @Nullable List<ConfigurationOverride> newStatedStops,
       List<ConfigurationOverride> newOverrides,
       LastChange newChange,
       List<ClusterEvent> newEvents) {
@@ -114,7 +150,8 @@ public record ClusterStateSnapshot(
         newEvents,
         fencingRecords,
         newChange,
-        nodes);
+        nodes,
+        newStatedStops);
   }
 
   ClusterStateSnapshot withRules(
@@ -134,7 +171,8 @@ public record ClusterStateSnapshot(
         newEvents,
         fencingRecords,
         newChange,
-        nodes);
+        nodes,
+        statedStops);
   }
 
   public ClusterStateSnapshot withStatus(
@@ -154,7 +192,8 @@ public record ClusterStateSnapshot(
         newEvents,
         newFencingRecords,
         lastChange,
-        nodes);
+        nodes,
+        statedStops);
   }
 
   /**

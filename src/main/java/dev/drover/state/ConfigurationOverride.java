@@ -39,6 +39,10 @@ import org.jspecify.annotations.Nullable;
  * @param switchoverRecord the state of that switchover. Members before protocol version 6 ignore
  *     it, and end the switchover when the service has arrived.
  * @param restartRecord the state of a rolling restart. Members before protocol version 7 ignore it.
+ * @param author who has made a {@linkplain StopOption stop}; null for other overrides. Members
+ *     before protocol version 8 ignore it.
+ * @param departure true if the leader removes this ban as soon as its resource has moved; otherwise
+ *     null. Members before protocol version 8 ignore it, and let the ban expire.
  */
 public record ConfigurationOverride(
     Kind kind,
@@ -50,7 +54,9 @@ public record ConfigurationOverride(
     @Nullable Role role,
     @Nullable Boolean switchover,
     @Nullable SwitchoverRecord switchoverRecord,
-    @Nullable RestartRecord restartRecord) {
+    @Nullable RestartRecord restartRecord,
+    @Nullable String author,
+    @Nullable Boolean departure) {
   /** Begins the name of a node attribute or resource option that sets a capacity. */
   public static final String UTILIZATION_PREFIX = "#utilization-";
 
@@ -88,6 +94,33 @@ public record ConfigurationOverride(
     this(kind, target, name, value, changedAt, endsAt, role, switchover, switchoverRecord, null);
   }
 
+  /** Creates an override without an author, which is not the ban of a departure. */
+  public ConfigurationOverride(
+      Kind kind,
+      String target,
+      String name,
+      @Nullable String value,
+      @Nullable Long changedAt,
+      @Nullable Long endsAt,
+      @Nullable Role role,
+      @Nullable Boolean switchover,
+      @Nullable SwitchoverRecord switchoverRecord,
+      @Nullable RestartRecord restartRecord) {
+    this(
+        kind,
+        target,
+        name,
+        value,
+        changedAt,
+        endsAt,
+        role,
+        switchover,
+        switchoverRecord,
+        restartRecord,
+        null,
+        null);
+  }
+
   /** The kind of setting that is overridden. */
   public enum Kind {
     /** A permanent node attribute, such as {@code standby}. */
@@ -109,7 +142,48 @@ public record ConfigurationOverride(
   /** Returns the override with the time at which it was made. */
   ConfigurationOverride withChangeTime(long time) {
     return new ConfigurationOverride(
-        kind, target, name, value, time, endsAt, role, switchover, switchoverRecord, restartRecord);
+        kind,
+        target,
+        name,
+        value,
+        time,
+        endsAt,
+        role,
+        switchover,
+        switchoverRecord,
+        restartRecord,
+        author,
+        departure);
+  }
+
+  /** Returns a stop with its author, and any other override unchanged. */
+  ConfigurationOverride withAuthor(String operator) {
+    return StopOption.isStop(this)
+        ? new ConfigurationOverride(
+            kind, target, name, value, changedAt, endsAt, role, null, null, null, operator, null)
+        : this;
+  }
+
+  /** Returns the ban as one that ends when its resource has moved, or at a time at the latest. */
+  public ConfigurationOverride forDeparture(Instant end) {
+    return new ConfigurationOverride(
+        kind,
+        target,
+        name,
+        value,
+        changedAt,
+        end.toEpochMilli(),
+        role,
+        null,
+        null,
+        null,
+        null,
+        true);
+  }
+
+  /** Whether this is the ban of a move without a target. */
+  public boolean belongsToDeparture() {
+    return Boolean.TRUE.equals(departure);
   }
 
   public ConfigurationOverride withTarget(String other) {
@@ -164,17 +238,19 @@ public record ConfigurationOverride(
 
   /** Returns a removal that removes no override which replaces this one meanwhile. */
   public ConfigurationOverride exactRemoval() {
-    return new ConfigurationOverride(kind, target, name, null, null, endsAt, null, switchover);
+    return new ConfigurationOverride(
+        kind, target, name, null, null, endsAt, null, switchover, null, null, null, departure);
   }
 
   /**
-   * Returns the override with its value only if that is no secret: a move, a ban, or the mode of a
-   * node.
+   * Returns the override with its value only if that is no secret: a move, a ban, a standby, or a
+   * {@link StopOption}.
    */
   public ConfigurationOverride withoutSecret() {
     boolean isPublic =
         kind == Kind.LOCATION
-            || (kind == Kind.NODE_ATTRIBUTE && List.of("standby", "maintenance").contains(name));
+            || (kind == Kind.NODE_ATTRIBUTE && name.equals("standby"))
+            || StopOption.of(this).isPresent();
     SwitchoverRecord record = switchoverRecord == null ? null : switchoverRecord.withoutSecret();
     return isPublic
         ? new ConfigurationOverride(
@@ -220,7 +296,9 @@ public record ConfigurationOverride(
             role,
             switchover,
             switchoverRecord,
-            restartRecord)
+            restartRecord,
+            author,
+            departure)
         .describeWithSecrets();
   }
 
@@ -257,6 +335,7 @@ public record ConfigurationOverride(
             property,
             Score.parse(value, Score.ZERO))
         + (belongsToSwitchover() ? " for a switchover, at most" : "")
+        + (belongsToDeparture() ? " for a move, at most" : "")
         + (endsAt == null ? "" : " until " + Instant.ofEpochMilli(endsAt));
   }
 
@@ -274,6 +353,9 @@ public record ConfigurationOverride(
   private String describeCauseOfRemoval() {
     if (belongsToSwitchover()) {
       return ", because the switchover no longer needs that";
+    }
+    if (belongsToDeparture()) {
+      return ", because its move has ended";
     }
     return endsAt == null ? "" : ", because that has expired";
   }
@@ -386,6 +468,7 @@ public record ConfigurationOverride(
             && !EligibilityRecord.isVersion(override)
             && override.target().equals(target)
             && override.isUtilization() == isUtilization
+            && !StopOption.weakens(override, configuration)
             && value != null) {
           String name = override.name();
           values.put(isUtilization ? name.substring(UTILIZATION_PREFIX.length()) : name, value);

@@ -20,6 +20,7 @@ public sealed interface LogEntry {
    * @param time in milliseconds since 1970
    * @param removals of the overrides that end with the file; members before protocol version 3
    *     would ignore them
+   * @param statedStops see {@link ClusterStateSnapshot#statedStops}
    */
   record ConfigurationChange(
       @StoredName("expected") long expectedIndex,
@@ -27,8 +28,20 @@ public sealed interface LogEntry {
       String text,
       @StoredName("by") String author,
       @StoredName("at") long time,
-      @Nullable List<ConfigurationOverride> removals)
-      implements LogEntry {}
+      @Nullable List<ConfigurationOverride> removals,
+      @Nullable List<ConfigurationOverride> statedStops)
+      implements LogEntry {
+    /** Creates a change to a file in which any stop may be an operator's. */
+    public ConfigurationChange(
+        long expectedIndex,
+        String name,
+        String text,
+        String author,
+        long time,
+        @Nullable List<ConfigurationOverride> removals) {
+      this(expectedIndex, name, text, author, time, removals, null);
+    }
+  }
 
   /**
    * Adds, replaces or removes configuration overrides.

@@ -199,6 +199,23 @@ public record Verification(
     return findings.stream().filter(finding -> !known.contains(identity(finding))).toList();
   }
 
+  /**
+   * Returns the new dangers. A partial repair changes the text of a finding, so a check must also
+   * report its subject more often than before.
+   */
+  public List<Finding> dangersSince(Verification earlier) {
+    return select(Finding.Severity.DANGER).stream()
+        .filter(danger -> countAlike(danger) > earlier.countAlike(danger))
+        .toList();
+  }
+
+  private long countAlike(Finding danger) {
+    return select(Finding.Severity.DANGER).stream()
+        .filter(
+            each -> each.check().equals(danger.check()) && each.subject().equals(danger.subject()))
+        .count();
+  }
+
   /** Leaves out the consequence, which may list resources that have nothing to do with a change. */
   private static List<String> identity(Finding finding) {
     return List.of(finding.check(), finding.subject(), finding.problem());

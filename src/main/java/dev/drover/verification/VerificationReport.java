@@ -26,6 +26,9 @@ public final class VerificationReport {
   /** The most findings that are listed; the others are counted. */
   private static final int MAX_FINDINGS = 500;
 
+  /** The most dangers that a rejection lists. */
+  private static final int MAX_DANGERS = 20;
+
   private final Verification verification;
 
   /** The parts of the configuration that its reader found to have no effect. */
@@ -164,6 +167,38 @@ public final class VerificationReport {
     }
     String text = String.join("\n", lines) + "\nhint: use `--force` to apply the change anyway";
     return lines.isEmpty() ? Optional.empty() : Optional.of(PrintableText.of(text));
+  }
+
+  /**
+   * Describes the dangers that a change adds, each with its fix and its suppression; empty if there
+   * is none.
+   */
+  public static Optional<String> describeDangers(
+      List<Finding> dangers, StatePositionFinder positions) {
+    if (dangers.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        dangers.size() == 1
+            ? "the change adds a danger:"
+            : "the change adds %d dangers:".formatted(dangers.size()));
+    for (Finding danger : dangers.subList(0, Math.min(MAX_DANGERS, dangers.size()))) {
+      String place = positions.locate(danger).map(position -> position + ": ").orElse("");
+      lines.add("%s%s [%s]%s".formatted(place, headline(danger), danger.check(), hintLine(danger)));
+      lines.add(
+          "hint: if you accept this, set `%s%s` to your reason, as %s"
+              .formatted(Suppression.PREFIX, danger.check(), placeOfSuppression(danger)));
+    }
+    return Optional.of(PrintableText.of(String.join("\n", lines)));
+  }
+
+  private static String placeOfSuppression(Finding finding) {
+    return switch (finding.subjectKind()) {
+      case CLUSTER -> "a cluster option";
+      case NODE -> "an attribute of the node " + finding.subject();
+      case RESOURCE -> "an option of " + finding.subject();
+    };
   }
 
   private static String severity(Finding finding) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ChangedChecksTest {
   private static ChangedChecks skippedOn(@Nullable String node) {
     return new ChangedChecks(
-        List.of(CheckTrial.skipped("web", "page", node, "a cause")), null, false);
+        List.of(CheckTrial.skipped("web", "page", node, "a cause")), null, false, false);
   }
 
   @Test
@@ -18,7 +18,9 @@ class ChangedChecksTest {
     assertThat(skippedOn("a").findRejection("--safe").orElseThrow().text())
         .contains("was not tried: a cause");
     assertThat(skippedOn(null).findRejection("--safe")).isEmpty();
-    assertThat(new ChangedChecks(List.of(), "a cause", true).findRejection("--safe")).isPresent();
-    assertThat(new ChangedChecks(List.of(), "a cause", false).findRejection("--safe")).isEmpty();
+    assertThat(new ChangedChecks(List.of(), "a cause", true, false).findRejection("--safe"))
+        .isPresent();
+    assertThat(new ChangedChecks(List.of(), "a cause", false, false).findRejection("--safe"))
+        .isEmpty();
   }
 }

@@ -63,7 +63,7 @@ class DiagnosisRulesTest {
         finds("fencing-pending RESTORE_QUORUM", cluster("noQuorum"), node(""), FENCING),
         finds("fencing-pending CONFIRM_FENCING", cluster("noQuorum pair"), node(""), FENCING),
         finds("node-unhealthy SHOW_ATTRIBUTES", node("red")),
-        finds("resource-unmanaged APPLY_CONFIGURATION", web("unmanaged")),
+        finds("resource-unmanaged MANAGE_RESOURCE", web("unmanaged")),
         finds("resource-pinned CLEAR_MOVES", move(false, false), move(true, true)),
         finds("resource-banned CLEAR_MOVES", move(true, false), move(false, true)),
         finds("fencing-pending NONE", node("beingFenced"), FENCING),

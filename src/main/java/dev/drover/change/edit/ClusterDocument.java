@@ -32,6 +32,7 @@ public final class ClusterDocument {
   private final Set<String> subjects = new LinkedHashSet<>();
   private final List<ConfigurationOverride> replacedOverrides = new ArrayList<>();
   private final Set<String> unknownOptions = new LinkedHashSet<>();
+  private StopOverrides stops = new StopOverrides(List.of(), false);
   private YamlNode.Mapping root;
   private Configuration stored = Configuration.EMPTY;
   private boolean isCib;
@@ -169,6 +170,25 @@ public final class ClusterDocument {
    */
   public void replaceOverride(ConfigurationOverride.Kind kind, String target, String option) {
     replacedOverrides.add(new ConfigurationOverride(kind, target, option, null));
+  }
+
+  public StopOverrides stops() {
+    return stops;
+  }
+
+  public void setStops(StopOverrides newStops) {
+    stops = newStops;
+  }
+
+  /**
+   * Notes what changed settings mean for the overrides, and returns the changes of the text.
+   *
+   * @param target the node or resource; empty for cluster options
+   */
+  public Map<String, String> changeOverrides(
+      ConfigurationOverride.Kind kind, String target, Map<String, String> changes) {
+    changes.keySet().forEach(option -> replaceOverride(kind, target, option));
+    return stops.separate(kind, target, changes, stored);
   }
 
   /** Returns the value of a key at the top of the file; null if it is missing. */

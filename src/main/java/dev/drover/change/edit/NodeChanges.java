@@ -47,26 +47,30 @@ public final class NodeChanges {
 
   /** Changes attributes. An empty value removes one. */
   public void changeAttributes(String node, Map<String, String> changes) throws InputException {
-    change(node, ATTRIBUTES, changes, "");
+    change(
+        node,
+        ATTRIBUTES,
+        document.changeOverrides(ConfigurationOverride.Kind.NODE_ATTRIBUTE, node, changes));
   }
 
   /** Changes capacities. An empty value removes one. */
   public void changeUtilization(String node, Map<String, String> changes) throws InputException {
-    change(node, UTILIZATION, changes, ConfigurationOverride.UTILIZATION_PREFIX);
+    change(node, UTILIZATION, changes);
+    for (String name : changes.keySet()) {
+      document.replaceOverride(
+          ConfigurationOverride.Kind.NODE_ATTRIBUTE,
+          node,
+          ConfigurationOverride.UTILIZATION_PREFIX + name);
+    }
   }
 
-  private void change(String node, String key, Map<String, String> changes, String overridePrefix)
-      throws InputException {
+  private void change(String node, String key, Map<String, String> changes) throws InputException {
     YamlNode.Mapping old = settings(node);
     YamlNode.Mapping edited =
         ClusterDocument.withUnlessEmpty(
             old, key, SettingChanges.apply(YamlNodes.get(old, key), changes), KEYS);
     if (!edited.equals(old)) {
       document.setSection(SECTION, withSettings(node, edited));
-    }
-    for (String name : changes.keySet()) {
-      document.replaceOverride(
-          ConfigurationOverride.Kind.NODE_ATTRIBUTE, node, overridePrefix + name);
     }
   }
 

@@ -10,6 +10,7 @@ import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
 import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.StopOption;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -227,10 +228,9 @@ public final class ResourceChanges {
   /** Changes options of any resource. An empty value removes an option. */
   public void changeOptions(String name, Map<String, String> options) throws InputException {
     YamlNode.Mapping old = document.resource(name);
-    replace(old, with(old, OPTIONS, SettingChanges.apply(YamlNodes.get(old, OPTIONS), options)));
-    for (String option : options.keySet()) {
-      document.replaceOverride(ConfigurationOverride.Kind.RESOURCE_OPTION, name, option);
-    }
+    Map<String, String> changes =
+        document.changeOverrides(ConfigurationOverride.Kind.RESOURCE_OPTION, name, options);
+    replace(old, with(old, OPTIONS, SettingChanges.apply(YamlNodes.get(old, OPTIONS), changes)));
     document.addSubject(name);
   }
 
@@ -252,6 +252,15 @@ public final class ResourceChanges {
     }
     names.forEach(name -> document.replaceResource(name, List.of()));
     removeReferences(before, names);
+    List<String> remaining = document.resourceNames();
+    before.stream().filter(name -> !remaining.contains(name)).forEach(this::endStops);
+  }
+
+  private void endStops(String resource) {
+    for (StopOption option :
+        List.of(StopOption.TARGET_ROLE, StopOption.IS_MANAGED, StopOption.RESOURCE_MAINTENANCE)) {
+      document.replaceOverride(ConfigurationOverride.Kind.RESOURCE_OPTION, resource, option.key());
+    }
   }
 
   /** Removes the location constraints and fencing levels of a remote or guest node. */

@@ -4,6 +4,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.Role;
+import dev.drover.state.StopOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -135,6 +136,16 @@ public final class ResourceModeChanges {
   }
 
   private boolean isDisabled(String name) throws InputException {
+    boolean isEnded =
+        document.replacedOverrides().contains(StopOption.TARGET_ROLE.toStop(name).removal());
+    if (!isEnded
+        && document
+            .stops()
+            .findValue(StopOption.TARGET_ROLE, name)
+            .filter(STOPPED::equalsIgnoreCase)
+            .isPresent()) {
+      return true;
+    }
     return YamlNodes.get(document.resource(name), "options") instanceof YamlNode.Mapping options
         && STOPPED.equalsIgnoreCase(YamlNodes.getText(options, TARGET_ROLE));
   }

@@ -5,7 +5,6 @@ import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.change.FileApplication;
 import dev.drover.change.FileApplication.Outcome;
-import dev.drover.change.OutageLimit;
 import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
@@ -39,7 +38,7 @@ public final class ApplyOptions {
   @Option(
       names = "--safe",
       description =
-          "Reject the file if any resource would stop or move, or a new or changed health check fails.")
+          "Reject the file if any resource would stop or move, or a new or changed health check cannot be tried.")
   private boolean isSafe;
 
   @Mixin private OutageOptions outages = new OutageOptions();
@@ -47,7 +46,7 @@ public final class ApplyOptions {
   @Option(
       names = "--force",
       description =
-          "Accept agents that are not installed, unknown parameters, an outdated file, and that of another cluster.")
+          "Accept new dangers, failing or late checks, omitted services, agents that are not installed, unknown parameters, an outdated file, and that of another cluster.")
   private boolean isForced;
 
   @Mixin private WaitOption wait = new WaitOption();
@@ -89,8 +88,7 @@ public final class ApplyOptions {
     try (ClusterStore store =
         new ClusterStore(client.site(), progress.follow(client.open(), err), isForced)) {
       Outcome outcome =
-          application.send(
-              store, new Mode(isDryRun, isSafe, true, outages.limitOr(OutageLimit.NONE)));
+          application.send(store, new Mode(isDryRun, isSafe, true, outages.limitForFile()));
       PrintWriter text = output.isJson() ? err : out;
       if (!outcome.isChanged()) {
         text.println("The configuration does not change.");

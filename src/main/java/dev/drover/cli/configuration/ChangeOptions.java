@@ -63,7 +63,7 @@ public final class ChangeOptions {
   @Option(
       names = "--force",
       description =
-          "Accept agents that are not installed, unknown parameters and options, and duplicate constraints.")
+          "Accept new dangers, failing or late checks, agents that are not installed, unknown parameters and options, and duplicate constraints.")
   private boolean isForced;
 
   @Spec(Spec.Target.MIXEE)
@@ -71,6 +71,7 @@ public final class ChangeOptions {
 
   private final AgentCatalogue agents;
   private OutageLimit impliedLimit = OutageLimit.NONE;
+  private boolean isWholeFile;
 
   public ChangeOptions() {
     this(LocalAgents.inUsualFolders());
@@ -107,6 +108,16 @@ public final class ChangeOptions {
                   document.setForced(isForced);
                   edit.apply(document);
                 }));
+  }
+
+  /**
+   * Replaces the whole selected file or configuration, and prints the result.
+   *
+   * @return the exit code
+   */
+  int replace(ConfigurationChange.Replacement replacement) throws IOException, InputException {
+    isWholeFile = true;
+    return run(change -> change.replace(replacement));
   }
 
   /**
@@ -234,7 +245,7 @@ public final class ChangeOptions {
         isSimulation,
         isSafe,
         showsEffect || (source.isJson() && isForCluster()),
-        outages.limitOr(impliedLimit));
+        isWholeFile ? outages.limitForFile() : outages.limitOr(impliedLimit));
   }
 
   private ResultPrinter printer() {

@@ -106,7 +106,7 @@ public final class CibCommands {
           new CibPush(
               FileStore.read(file),
               given == null ? null : FileStore.read(Path.of(given.substring(ORIGINAL.length()))));
-      return change.run(each -> each.replace(push));
+      return change.replace(push);
     }
   }
 }

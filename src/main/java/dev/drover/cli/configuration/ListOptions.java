@@ -57,7 +57,7 @@ public final class ListOptions {
       SourceOptions source, CommandLine command, List<String> sections, Listing listing)
       throws IOException, InputException {
     PrintWriter out = command.getOut();
-    ClusterDocument document = source.read().toDocument();
+    ClusterDocument document = source.readForListing();
     out.print(source.isJson() ? json(document, sections) : listing.write(document));
     return ExitCode.OK.number();
   }
@@ -100,7 +100,7 @@ public final class ListOptions {
   /** Prints some resources as they are configured. */
   int printSelected(Selection selection, Function<List<YamlNode>, String> listing)
       throws IOException, InputException {
-    ClusterDocument document = source.read().toDocument();
+    ClusterDocument document = source.readForListing();
     List<YamlNode> resources = selection.find(document);
     document.setSection("resources", YamlNodes.list(resources));
     spec.commandLine()

@@ -77,7 +77,7 @@ public final class LocationCommands {
       aliases = "move-with-constraint",
       description = {
         "Move a resource, or its promoted role, to a node.",
-        "It stays there until you run `drover resource clear` or move it again, or until `--for` expires. Without NODE, it is banned from its current node. `drover resource switchover` moves it without a lasting constraint."
+        "It stays there until you run `drover resource clear` or move it again, or until `--for` expires. Without NODE, it is banned from its current node only until it has moved, or for the time in `--for`. `drover resource switchover` moves it to a node without a lasting constraint."
       },
       footer = "  drover resource move web node2 --for 2h")
   public static final class MoveCommand implements Callable<Integer> {

@@ -18,8 +18,14 @@ final class OutageOptions {
       names = "--may-stop",
       paramLabel = "RESOURCE",
       split = ",",
-      description = "Exempt a service from `--no-outage`.")
+      description = "Let a file omit this running service, and exempt it from `--no-outage`.")
   private List<String> exempt = List.of();
+
+  /** Returns the limit for a whole file, for which {@code --may-stop} also counts alone. */
+  OutageLimit limitForFile() {
+    return new OutageLimit(
+        isRequested ? OutageLimit.Source.OPTION : OutageLimit.Source.NONE, Set.copyOf(exempt));
+  }
 
   /** Returns the limit that the options set, or else the given one. */
   OutageLimit limitOr(OutageLimit implied) {

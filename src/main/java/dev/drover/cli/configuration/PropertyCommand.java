@@ -143,10 +143,9 @@ public final class PropertyCommand extends CommandWithSubcommands {
     if (clusterName != null) {
       document.setSection("cluster", clusterName.isEmpty() ? null : YamlNodes.text(clusterName));
     }
-    document.changeSettings(SECTION, FormerOptionNames.withRemovals(options));
-    options
-        .keySet()
-        .forEach(
-            name -> document.replaceOverride(ConfigurationOverride.Kind.CLUSTER_OPTION, "", name));
+    document.changeSettings(
+        SECTION,
+        FormerOptionNames.withRemovals(
+            document.changeOverrides(ConfigurationOverride.Kind.CLUSTER_OPTION, "", options)));
   }
 }

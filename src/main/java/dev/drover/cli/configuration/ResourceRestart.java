@@ -14,11 +14,16 @@ import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.ForecastScope;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.StopOption;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 
-/** Restarts a resource by two changes. The second one restores its target role. */
+/**
+ * Restarts a resource by two changes. The first one overrides its target role, and the second one
+ * undoes that.
+ */
 final class ResourceRestart {
   private static final String TARGET_ROLE = "target-role";
 
@@ -27,6 +32,8 @@ final class ResourceRestart {
 
   private final String resource;
   private final Duration retryInterval;
+
+  /** The role that a command had set before; empty if there was none. */
   private String targetRole = "";
 
   /** Whether the cluster may have received the first change. */
@@ -108,15 +115,29 @@ final class ResourceRestart {
         YamlNodes.get(document.resource(resource), "options") instanceof YamlNode.Mapping options
             ? YamlNodes.getText(options, TARGET_ROLE)
             : null;
-    if ("Stopped".equals(role)) {
+    targetRole = document.stops().findValue(StopOption.TARGET_ROLE, resource).orElse("");
+    if ("Stopped".equalsIgnoreCase(role) || "Stopped".equalsIgnoreCase(targetRole)) {
       throw document.problem(
           resource,
           "a resource that is not disabled",
           "use `drover resource enable " + resource + "` to start it");
     }
-    targetRole = role == null ? "" : role;
     new ResourceChanges(document).changeOptions(resource, Map.of(TARGET_ROLE, "Stopped"));
     mayBeStopped = true;
+  }
+
+  /** Leaves the text alone, in which a file may have stopped the resource meanwhile. */
+  private void restoreRole(ClusterDocument document) {
+    if (targetRole.isEmpty()) {
+      document.replaceOverride(ConfigurationOverride.Kind.RESOURCE_OPTION, resource, TARGET_ROLE);
+    } else {
+      document
+          .stops()
+          .request(
+              new ConfigurationOverride(
+                  ConfigurationOverride.Kind.RESOURCE_OPTION, resource, TARGET_ROLE, targetRole));
+    }
+    document.addSubject(resource);
   }
 
   /**
@@ -129,12 +150,7 @@ final class ResourceRestart {
     while (true) {
       String problem;
       try {
-        Result start =
-            new ConfigurationChange(store, Mode.PLAIN)
-                .run(
-                    document ->
-                        new ResourceChanges(document)
-                            .changeOptions(resource, Map.of(TARGET_ROLE, targetRole)));
+        Result start = new ConfigurationChange(store, Mode.PLAIN).run(this::restoreRole);
         if (start.exitCode() == CommandResponse.OK) {
           return start;
         }

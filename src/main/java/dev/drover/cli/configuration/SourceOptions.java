@@ -4,6 +4,8 @@ import dev.drover.change.ClusterStore;
 import dev.drover.change.ConfigurationStore;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.change.FileStore;
+import dev.drover.change.edit.ClusterDocument;
+import dev.drover.change.edit.StopOverrides;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.format.InputException;
@@ -41,6 +43,18 @@ final class SourceOptions {
             ? openCluster(false)
             : new FileStore(selected, DefaultScheduler::create, null)) {
       return store.read();
+    }
+  }
+
+  /** Reads the selected configuration for a listing, with the stops that commands have made. */
+  ClusterDocument readForListing() throws IOException, InputException {
+    if (file != null) {
+      return read().toDocument();
+    }
+    try (ClusterStore store = openCluster(false)) {
+      ClusterDocument document = store.read().toDocument();
+      StopOverrides.showIn(document, store.shown().stops());
+      return document;
     }
   }
 

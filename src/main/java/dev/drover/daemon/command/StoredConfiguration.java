@@ -12,6 +12,7 @@ import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Overrides;
 import dev.drover.state.LogEntry;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -70,6 +71,11 @@ public final class StoredConfiguration {
         : read(snapshot.configurationName(), snapshot.configurationText());
   }
 
+  /** Returns the stops in the file that another file may drop. */
+  public List<ConfigurationOverride> statedStops() {
+    return Objects.requireNonNullElse(snapshot().statedStops(), List.of());
+  }
+
   public List<ConfigurationOverride> overridesWith(List<ConfigurationOverride> changes) {
     return Overrides.change(snapshot().overrides(), changes, context.currentTimeMillis());
   }
@@ -98,7 +104,8 @@ public final class StoredConfiguration {
             change.file().text(),
             author,
             context.currentTimeMillis(),
-            change.removals().isEmpty() ? null : change.removals()),
+            change.removals().isEmpty() ? null : change.removals(),
+            change.statedStops().isEmpty() ? null : change.statedStops()),
         respond);
   }
 

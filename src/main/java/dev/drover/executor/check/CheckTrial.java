@@ -52,8 +52,12 @@ public record CheckTrial(
     }
   }
 
-  /** The trials of one command, as they are sent. */
-  public record Batch(List<CheckTrial> trials) {}
+  /**
+   * The trials of one command, as they are sent.
+   *
+   * @param isLate true if a node was asked, and has not answered in time; otherwise null
+   */
+  public record Batch(List<CheckTrial> trials, @Nullable Boolean isLate) {}
 
   public static CheckTrial skipped(
       String resource, String check, @Nullable String node, String reason) {

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param changedByCommands changes that commands made in addition to the configuration file, one
  *     line each
  * @param temporaryChanges those of these changes that expire
+ * @param stops those of these changes that stop a resource, or keep the cluster from managing it
  * @param daemons the daemon on each node
  * @param warnings why the cluster's rules are not used; usually empty
  * @param problems what is wrong, the worst first
@@ -49,6 +50,7 @@ public record ClusterStatusData(
     List<FencingReportEntry> fencingHistory,
     List<String> changedByCommands,
     List<String> temporaryChanges,
+    List<StopEntry> stops,
     List<DaemonState> daemons,
     List<String> warnings,
     List<ClusterProblem> problems,
@@ -60,6 +62,7 @@ public record ClusterStatusData(
     fencingHistory = List.copyOf(fencingHistory);
     changedByCommands = List.copyOf(changedByCommands);
     temporaryChanges = List.copyOf(temporaryChanges);
+    stops = List.copyOf(stops);
     daemons = List.copyOf(daemons);
     warnings = List.copyOf(warnings);
     problems = List.copyOf(problems);
@@ -83,6 +86,30 @@ public record ClusterStatusData(
     /** Returns how many votes make a quorum. */
     public int majority() {
       return expected / 2 + 1;
+    }
+  }
+
+  /**
+   * Describes a stop or maintenance that a command has set.
+   *
+   * @param subject the resource or node; null for the cluster
+   * @param sentence such as "web is disabled"
+   * @param by the operator; null if an older member has stored it
+   * @param at null if unknown
+   */
+  public record StopEntry(
+      @Nullable String subject,
+      String option,
+      String value,
+      String sentence,
+      @Nullable String by,
+      @Nullable Instant at) {
+    /** Returns the line of this entry. */
+    String line() {
+      return sentence
+          + ": set"
+          + (by == null ? "" : " by " + by)
+          + (at == null ? "" : " at " + AssessmentReport.date(at));
     }
   }
 

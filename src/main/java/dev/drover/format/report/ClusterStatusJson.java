@@ -75,6 +75,7 @@ public final class ClusterStatusJson {
     CheckStateReport.writeMember(json, data.checks());
     json.writeList("fencing", data.fencingHistory(), this::write);
     json.writeTexts("changes", data.changedByCommands());
+    json.writeList("stops", data.stops(), this::write);
     json.writeList("daemons", data.daemons(), this::write);
     json.writeTexts("warnings", data.warnings());
     json.writeList("problems", data.problems(), this::write);
@@ -99,6 +100,15 @@ public final class ClusterStatusJson {
     json.writeText(
         "exitReason", failed.result().reason().isEmpty() ? null : failed.result().reason());
     writeTime("at", failed.at());
+  }
+
+  private void write(ClusterStatusData.StopEntry stop) throws IOException {
+    json.writeText("subject", stop.subject());
+    json.writeText("option", stop.option());
+    json.writeText("value", stop.value());
+    json.writeText("sentence", stop.sentence());
+    json.writeText("by", stop.by());
+    writeTime("at", stop.at());
   }
 
   private void write(FailCountEntry count) throws IOException {

@@ -83,6 +83,9 @@ public final class ClusterStatusReport {
     report.writeFailedOperations(details.contains(Detail.FAILURES));
     report.writeFailedFencing();
     report.writeFencing(details.contains(Detail.FENCING));
+    report.writeList(
+        "Stops and Maintenance",
+        data.stops().stream().map(ClusterStatusData.StopEntry::line).toList());
     if (details.contains(Detail.CHANGES)) {
       report.writeList("Overrides", data.changedByCommands());
     } else {

@@ -80,6 +80,8 @@ public enum RemedyKind {
   UNSET_ATTRIBUTE("", "drover node attribute %1$s %2$s="),
   UNSET_TRANSIENT_ATTRIBUTE("", "drover attribute unset --transient %1$s %2$s"),
   ENABLE_RESOURCE("", "drover resource enable %1$s"),
+  MANAGE_RESOURCE(
+      "remove an option `maintenance` with `drover resource meta`", "drover resource manage %1$s"),
   END_STANDBY("", "drover node unstandby %1$s"),
   END_NODE_MAINTENANCE("", "drover node maintenance --off %1$s"),
   END_CLUSTER_MAINTENANCE("", "drover property set maintenance-mode=false"),

@@ -77,7 +77,7 @@ class ConfigurationChangeTest {
     }
 
     @Override
-    public List<ConfigurationOverride> findOverrides(List<ConfigurationOverride> overrides) {
+    public List<ConfigurationOverride> findEffective(List<ConfigurationOverride> overrides) {
       return overrides;
     }
 

@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation;
 
+import java.util.stream.Stream;
 import dev.drover.change.Polling;
 import dev.drover.cli.Drover;
 import dev.drover.client.ClusterAccess;
@@ -258,7 +259,12 @@ public final class CommandCluster implements AutoCloseable {
     scripts.heldStarts.remove(resource);
   }
 
-  /** Returns the file that lists the units which the machines start at boot. */
+/** Keeps the checks of the configuration from running in any daemon. */
+ public void holdChecks() {
+ cluster.machines().stream().flatMap(machine -> Stream.ofNullable(machine.process())).forEach(process -> process.threads.pauseThread("checks"));
+ }
+
+ /** Returns the file that lists the units which the machines start at boot. */
   public Path enabledUnitFile() {
     return folder.resolve("enabled-units");
   }

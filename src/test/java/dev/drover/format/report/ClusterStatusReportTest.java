@@ -80,6 +80,7 @@ class ClusterStatusReportTest {
           List.of(fencing),
           List.of("web is moved to a"),
           List.of(),
+          List.of(),
           List.of(
               new ClusterStatusData.DaemonState(
                   "pcmk1",
@@ -428,6 +429,7 @@ class ClusterStatusReportTest {
         fencing,
         List.of(),
         List.of("web is moved to a until 2026-03-01T14:00:00Z"),
+        List.of(),
         List.of(),
         List.of(),
         List.of(),

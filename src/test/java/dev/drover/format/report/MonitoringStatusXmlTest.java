@@ -98,6 +98,7 @@ class MonitoringStatusXmlTest {
             List.of(),
             List.of(),
             List.of(),
+            List.of(),
             List.of());
     Secrets secrets =
         Secrets.of(

@@ -1,6 +1,8 @@
 package dev.drover.daemon.command.changes;
 
 import dev.drover.analysis.readiness.LiveCluster;
+import dev.drover.analysis.readiness.OutagePredictor;
+import dev.drover.analysis.switchover.Departure;
 import dev.drover.change.ChangeEffect;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.LeaderCommandContext;
@@ -22,6 +24,7 @@ import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.simulator.exploration.DecisionCache;
 import dev.drover.simulator.forecast.ChangeForecast;
 import dev.drover.simulator.forecast.Forecaster;
+import dev.drover.state.ConfigurationOverride;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -122,6 +125,25 @@ public final class CommandForecasts {
                             .toResponse()));
       }
     };
+  }
+
+  /** Continues with a move without a target, unless its forecast shows that it is in vain. */
+  void guardDeparture(ConfigurationOverride ban, LeaderCommandContext request, Runnable then) {
+    LiveCluster cluster = reader.read(request.leader());
+    Instant end = context.monotonicClock().instant().plus(FULL_LIMIT);
+    var predictor =
+        new OutagePredictor(
+            cluster,
+            context.clock().instant(),
+            () -> context.monotonicClock().instant().isAfter(end));
+    var effective = stored.captureEffective();
+    thread.compute(
+        () -> new Departure(ban).findObstacle(cluster, predictor, effective),
+        obstacle ->
+            obstacle.ifPresentOrElse(
+                reason -> request.reject("nothing was changed: " + reason), then),
+        // Neither a slow forecast nor failing rules may prevent a move.
+        failure -> thread.passOn(ban, unjudged -> then.run(), request.respond()));
   }
 
   /** Decides about the present state outside the event loop. A failure goes to the operator. */

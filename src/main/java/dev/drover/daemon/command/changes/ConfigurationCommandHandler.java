@@ -40,6 +40,7 @@ import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.EligibilityRecord;
 import dev.drover.state.ListedNodes;
+import dev.drover.state.StopOption;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.OperatorRole;
 import java.time.Instant;
@@ -90,7 +91,8 @@ public final class ConfigurationCommandHandler {
         snapshot.overrides().stream().map(ConfigurationOverride::withoutSecret).toList();
     int commentLength = overrides.isEmpty() ? 0 : comment(snapshot).length();
     request.respond(
-        new ConfigurationState(snapshot.configurationIndex(), commentLength, overrides)
+        new ConfigurationState(
+                snapshot.configurationIndex(), commentLength, overrides, stored.statedStops())
             .toResponse(text));
   }
 
@@ -104,7 +106,8 @@ public final class ConfigurationCommandHandler {
             snapshot.overrides().stream()
                 .map(ConfigurationOverride::withoutSecret)
                 .filter(override -> override.value() != null)
-                .toList());
+                .toList(),
+            stored.statedStops());
     if (snapshot.configurationText().isBlank()) {
       request.respond(state.toResponse(""));
       return;
@@ -161,7 +164,10 @@ public final class ConfigurationCommandHandler {
         command.expectedIndex() < 0
             ? comparedIndex
             : Math.min(command.expectedIndex(), comparedIndex);
-    apply(new ApplyConfiguration(command.file(), expectedIndex, command.removals()), request);
+    apply(
+        new ApplyConfiguration(
+            command.file(), expectedIndex, command.removals(), command.statedStops()),
+        request);
   }
 
   public void apply(ApplyConfiguration command, LeaderCommandContext request) {
@@ -270,6 +276,7 @@ public final class ConfigurationCommandHandler {
     List<ConfigurationOverride> changes = withVoiding(command, request);
     changes.stream().filter(each -> !isRemoval(each)).forEach(each -> check(each, request));
     if (changes.stream()
+        .filter(each -> StopOption.of(each).isEmpty())
         .anyMatch(each -> each.kind() == ConfigurationOverride.Kind.RESOURCE_OPTION)) {
       checkSafetyOptions(stored.effective(stored.file(), changes), request);
     }

@@ -12,9 +12,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Removes overrides that have expired or whose switchover or restart is over, while this member
- * leads. The end is in the replicated state, so that the next leader also knows it. On the event
- * loop only.
+ * Removes overrides that have expired or whose switchover, restart or move is over, while this
+ * member leads. The end is in the replicated state, so that the next leader also knows it. On the
+ * event loop only.
  */
 public final class EndedOverrideRemover {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
@@ -32,6 +32,7 @@ public final class EndedOverrideRemover {
   private final BooleanSupplier isLeader;
   private final SwitchoverFinisher switchovers;
   private final RestartFinisher restarts;
+  private final DepartureFinisher departures;
   private boolean isRemoving;
 
   public EndedOverrideRemover(
@@ -39,12 +40,14 @@ public final class EndedOverrideRemover {
       StoredConfiguration stored,
       BooleanSupplier isLeader,
       SwitchoverFinisher switchovers,
-      RestartFinisher restarts) {
+      RestartFinisher restarts,
+      DepartureFinisher departures) {
     this.context = context;
     this.stored = stored;
     this.isLeader = isLeader;
     this.switchovers = switchovers;
     this.restarts = restarts;
+    this.departures = departures;
   }
 
   /** Checks regularly from now on. */
@@ -58,6 +61,7 @@ public final class EndedOverrideRemover {
     }
     switchovers.check();
     restarts.check();
+    departures.check();
     Instant now = context.clock().instant();
     List<ConfigurationOverride> overrides = stored.snapshot().overrides();
     Stream<ConfigurationOverride> expired =

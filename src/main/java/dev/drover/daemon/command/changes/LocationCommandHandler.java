@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.changes;
 
+import dev.drover.analysis.switchover.Departure;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.core.NodeContext;
@@ -77,7 +78,23 @@ public final class LocationCommandHandler {
     }
     ConfigurationOverride override =
         location.toOverride(request.state().configuration(), assessment, context.clock().instant());
-    if (command.isSimulation()) {
+    if (!override.belongsToDeparture()) {
+      moveOrBan(override, command.isSimulation(), request);
+      return;
+    }
+    Optional<ConfigurationOverride> earlier =
+        Departure.findLastingBan(override, stored.locationOverrides());
+    if (earlier.isPresent()) {
+      moveOrBan(earlier.get(), command.isSimulation(), request);
+    } else {
+      forecasts.guardDeparture(
+          override, request, () -> moveOrBan(override, command.isSimulation(), request));
+    }
+  }
+
+  private void moveOrBan(
+      ConfigurationOverride override, boolean isSimulation, LeaderCommandContext request) {
+    if (isSimulation) {
       verification.preview(
           new PreviewConfiguration(
               fileWith(stored.snapshot().configurationText()), List.of(override), false),
@@ -148,7 +165,9 @@ public final class LocationCommandHandler {
           remaining.isEmpty() ? List.of() : List.of("warning: " + remaining),
           request);
     } else if (cleared.isPresent()) {
-      var change = new ApplyConfiguration(file, snapshot.configurationIndex(), removals);
+      var change =
+          new ApplyConfiguration(
+              file, snapshot.configurationIndex(), removals, stored.statedStops());
       stored.replace(change, request.requestedBy(), request.respond());
     } else if (remaining.isEmpty() && !removals.isEmpty()) {
       set(removals, request);

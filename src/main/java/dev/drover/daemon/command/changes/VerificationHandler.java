@@ -4,6 +4,7 @@ import dev.drover.analysis.diagnosis.SingleNodeServices;
 import dev.drover.analysis.diagnosis.UnitStarters;
 import dev.drover.change.ChangeEffect;
 import dev.drover.change.ConfigurationTextReader;
+import dev.drover.change.KnownHarms;
 import dev.drover.change.ObservationCollector;
 import dev.drover.change.OperatingSettings;
 import dev.drover.controller.TransitionPlanner;
@@ -59,13 +60,20 @@ public final class VerificationHandler {
   /** Stands for the file in positions. */
   private static final String SHOWN_CONFIGURATION = "config show";
 
-  /** How long a preview waits for the checks. */
+  /** How long a preview waits for checks that cannot reject the change. */
   private static final Duration PREVIEW_TIMEOUT = Duration.ofSeconds(5);
 
-  /** The same for checks that run in a separate process, which has to load the rules first. */
-  private static final Duration ISOLATED_PREVIEW_TIMEOUT = Duration.ofSeconds(30);
+  /** The same for checks that can, and for those whose own process has to load the rules first. */
+  private static final Duration LONG_PREVIEW_TIMEOUT = Duration.ofSeconds(30);
 
   private static final int MAX_NEW_FINDINGS = 20;
+
+  /**
+   * What a change adds.
+   *
+   * @param dangers the findings that are dangers, and not only new words for an earlier one
+   */
+  private record Added(List<Finding> findings, List<Finding> dangers) {}
 
   /** Rules whose checks ran into the time limit. Each further run would lose another thread. */
   private record EndlessChecks(TransitionPlanner rules, String message) {}
@@ -302,8 +310,8 @@ public final class VerificationHandler {
   }
 
   /**
-   * Responds with the actions and findings that a change would add, or rejects it. If the checks
-   * fail or are slow, it says so instead.
+   * Responds with the actions and findings that a change would add, or rejects it as its {@link
+   * DangerGuard} says. If a check fails, it says so instead.
    *
    * @param configuration the content of the command's file
    * @param warnings further ones to show
@@ -317,10 +325,11 @@ public final class VerificationHandler {
     Configuration effective = stored.effective(configuration, command.overrideChanges());
     ClusterState after = new ClusterState(effective, request.state().status());
     ConfigurationFile file = command.file();
+    DangerGuard guard = new DangerGuard(command, request.state().configuration(), effective);
     // An operator's stop does not wait for the checks of a policy.
     boolean runsOwnChecks =
         command.runsOwnChecks()
-            || (!file.isForced()
+            || (!guard.isUnconditional()
                 && hasBlockingChecks()
                 && !OperatingSettings.isOnlyDifference(request.state().configuration(), effective));
     Input current = currentInput(request.state(), runsOwnChecks);
@@ -330,7 +339,7 @@ public final class VerificationHandler {
         command.scope(),
         OverrideAdvice.forPreview(command.overrideChanges()),
         request,
-        effect -> addFindings(file, current, changed, effect.withWarnings(warnings), request));
+        effect -> addFindings(guard, current, changed, effect.withWarnings(warnings), request));
   }
 
   /** The checks of a policy take seconds, which a small change spends only if they can block it. */
@@ -342,11 +351,12 @@ public final class VerificationHandler {
   }
 
   private void addFindings(
-      ConfigurationFile file,
+      DangerGuard guard,
       Input current,
       Input changed,
       ChangeEffect effect,
       LeaderCommandContext request) {
+    ConfigurationFile file = guard.command().file();
     Configuration before = current.state().configuration();
     ClusterState after = changed.state();
     if (before.equals(after.configuration())) {
@@ -354,7 +364,9 @@ public final class VerificationHandler {
       return;
     }
     observeChange(
-        file,
+        guard.isUnconditional()
+            ? new ConfigurationFile(file.name(), file.text(), true, file.isRestored())
+            : file,
         after,
         affectedAgents(before, after.configuration()),
         request,
@@ -365,62 +377,95 @@ public final class VerificationHandler {
                 Decision decision =
                     changed.planner().plan(after, context.clock().instant()).decision();
                 return describe(
-                    findAdded(current, changed, decision, answers), decision, file, effect);
+                    findAdded(current, changed, decision, answers), decision, guard, effect);
               };
-          runWithTimeout(changed, checks, result -> request.respond(toPreview(result, effect)));
+          runWithTimeout(
+              changed, guard, checks, result -> request.respond(toPreview(result, guard, effect)));
         });
   }
 
   private void runWithTimeout(
-      Input input, Supplier<CommandResponse> checks, Consumer<CommandResponse> onFinished) {
-    Duration timeout = isIsolated(input) ? ISOLATED_PREVIEW_TIMEOUT : PREVIEW_TIMEOUT;
+      Input input,
+      DangerGuard guard,
+      Supplier<CommandResponse> checks,
+      Consumer<CommandResponse> onFinished) {
+    Duration timeout =
+        guard.applies() || isIsolated(input) ? LONG_PREVIEW_TIMEOUT : PREVIEW_TIMEOUT;
     CommandResponse late =
-        CommandResponse.unavailable("the checks take longer than " + timeout.toSeconds() + " s");
+        CommandResponse.of(
+            CommandResponse.TIMED_OUT, "the checks take longer than " + timeout.toSeconds() + " s");
+    Instant limitOfRules = context.monotonicClock().instant().plus(DecisionTimeLimit.DEFAULT);
     AtomicBoolean isFinished = new AtomicBoolean();
     Consumer<CommandResponse> finish =
         response -> {
           if (isFinished.compareAndSet(false, true)) {
-            onFinished.accept(response);
+            // Checks also end with an error when the time limit of the rules aborts them.
+            boolean isAborted =
+                response.exitCode() == CommandResponse.INVALID
+                    && (areEndless(input.planner())
+                        || context.monotonicClock().instant().isAfter(limitOfRules));
+            onFinished.accept(isAborted ? late.withText(response.text()) : response);
           }
         };
     context.loop().schedule(timeout, () -> finish.accept(late));
     threadFor(input).answer(() -> isFinished.get() ? late : checks.get(), finish);
   }
 
-  private List<Finding> findAdded(
-      Input current, Input changed, Decision afterChange, Answers answers) {
+  private boolean areEndless(TransitionPlanner planner) {
+    EndlessChecks endless = endlessChecks;
+    return endless != null && endless.rules().equals(planner);
+  }
+
+  private Added findAdded(Input current, Input changed, Decision afterChange, Answers answers) {
     IsolatedChecks process = rules.loader().isolatedChecks(context.clock().instant());
     CheckRun after = CheckRun.of(changed, observePartly(changed, answers), afterChange, process);
     CheckRun before = CheckRun.of(current, observePartly(current, answers), null, process);
     Verification found = check(after, List.of());
-    return found.findings().isEmpty() ? List.of() : found.findingsSince(check(before, List.of()));
+    if (found.findings().isEmpty()) {
+      return new Added(List.of(), List.of());
+    }
+    Verification earlier = check(before, List.of());
+    return new Added(found.findingsSince(earlier), found.dangersSince(earlier));
   }
 
   /** Leaves out the warnings of the decision, which a preview shows anyway. */
   private static CommandResponse describe(
-      List<Finding> added, Decision decision, ConfigurationFile file, ChangeEffect effect) {
-    List<String> shown =
-        decision.assessment().nodeProblems().stream().map(NodeProblem::text).toList();
-    List<Finding> findings = added.stream().filter(each -> !shown.contains(each.text())).toList();
-    if (findings.isEmpty()) {
+      Added added, Decision decision, DangerGuard guard, ChangeEffect effect) {
+    if (added.findings().isEmpty() && added.dangers().isEmpty()) {
       return effect.toResponse(List.of());
     }
+    ConfigurationFile file = guard.command().file();
     StatePositionFinder positions = ConfigurationTextReader.positions(file.name(), file.text());
+    List<String> shown =
+        decision.assessment().nodeProblems().stream().map(NodeProblem::text).toList();
+    List<Finding> findings =
+        added.findings().stream().filter(each -> !shown.contains(each.text())).toList();
     List<String> texts = VerificationReport.describe(findings, positions, MAX_NEW_FINDINGS);
-    return VerificationReport.rejection(file.isForced() ? List.of() : findings, positions)
+    return VerificationReport.rejection(guard.isUnconditional() ? List.of() : findings, positions)
         .map(CommandResponse::rejected)
+        .or(
+            () ->
+                VerificationReport.describeDangers(guard.select(added.dangers()), positions)
+                    .map(KnownHarms::rejectDangers))
         .orElse(effect.toResponse(texts.stream().flatMap(String::lines).toList()));
   }
 
-  /** A finding can reject a change, but a check that fails cannot. */
-  private static CommandResponse toPreview(CommandResponse result, ChangeEffect effect) {
+  /** A finding or a lack of time can reject a change, but a check that fails cannot. */
+  private static CommandResponse toPreview(
+      CommandResponse result, DangerGuard guard, ChangeEffect effect) {
+    if (result.succeeded() || KnownHarms.isDanger(result)) {
+      return result;
+    }
     if (result.exitCode() == CommandResponse.REJECTED) {
       return CommandResponse.invalid(result.text());
+    }
+    if (guard.applies() && result.exitCode() != CommandResponse.INVALID) {
+      return KnownHarms.rejectUnchecked(result.text());
     }
     String warning =
         "warning: the change was not checked for dangers: %s\nhint: run `drover cluster verify` afterwards"
             .formatted(result.text());
-    return result.succeeded() ? result : effect.toResponse(warning.lines().toList());
+    return effect.toResponse(warning.lines().toList());
   }
 
   /** Returns the agents of the resources that a change can affect. */

@@ -42,6 +42,7 @@ import dev.drover.protocol.ResponseData;
 import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.state.ClusterStateSnapshot.LastChange;
 import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.StopOption;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.time.Instant;
@@ -250,6 +251,11 @@ public final class StatusReporter {
               .filter(override -> override.endsAt() != null)
               .map(ConfigurationOverride::describe)
               .toList(),
+          snapshot.overrides().stream()
+              .filter(StopOption::isStop)
+              .filter(stop -> hasSubject(stop, state))
+              .map(StatusReporter::toEntry)
+              .toList(),
           daemons,
           warnings,
           machines.addTo(ClusterProblemFinder.find(observation)).stream()
@@ -257,6 +263,23 @@ public final class StatusReporter {
               .toList(),
           inWordsFor(command, explain.apply(decision)).stoppedResources());
     };
+  }
+
+  /** The stop of a resource that a file omits waits for a file that has it again. */
+  private static boolean hasSubject(ConfigurationOverride stop, ClusterState state) {
+    return stop.kind() != ConfigurationOverride.Kind.RESOURCE_OPTION
+        || state.configuration().findResource(stop.target()).isPresent();
+  }
+
+  private static ClusterStatusData.StopEntry toEntry(ConfigurationOverride stop) {
+    Long time = stop.changedAt();
+    return new ClusterStatusData.StopEntry(
+        stop.target().isEmpty() ? null : stop.target(),
+        stop.name(),
+        String.valueOf(stop.value()),
+        StopOption.describe(stop),
+        stop.author(),
+        time == null ? null : Instant.ofEpochMilli(time));
   }
 
   private static DecisionExplanation inWordsFor(

@@ -14,6 +14,7 @@ import dev.drover.daemon.command.changes.AttributeCommandHandler;
 import dev.drover.daemon.command.changes.CleanupHandler;
 import dev.drover.daemon.command.changes.CommandForecasts;
 import dev.drover.daemon.command.changes.ConfigurationCommandHandler;
+import dev.drover.daemon.command.changes.DepartureFinisher;
 import dev.drover.daemon.command.changes.EndedOverrideRemover;
 import dev.drover.daemon.command.changes.LocationCommandHandler;
 import dev.drover.daemon.command.changes.MigrationHandler;
@@ -218,7 +219,12 @@ final class CommandHandlers {
             reachableNodes);
     agentCatalogue = new AgentCatalogueHandler(survey);
     new EndedOverrideRemover(
-            context, stored, () -> leadership.activeLeader() != null, finisher, restartFinisher)
+            context,
+            stored,
+            () -> leadership.activeLeader() != null,
+            finisher,
+            restartFinisher,
+            new DepartureFinisher(context, stored, rules, leadership, finisher))
         .start();
   }
 

@@ -196,9 +196,14 @@ public final class CheckTrialHandler {
             request.respond(
                 JsonResponse.of(
                     new CheckTrial.Batch(
-                        places.stream()
-                            .map(place -> resultAt(place, answers, obstacles))
-                            .toList()))));
+                        places.stream().map(place -> resultAt(place, answers, obstacles)).toList(),
+                        isLate(questions, answers) ? true : null))));
+  }
+
+  private static boolean isLate(List<Question> questions, Map<Question, CommandResponse> answers) {
+    return questions.stream()
+        .map(answers::get)
+        .anyMatch(answer -> answer == null || answer.exitCode() == CommandResponse.UNAVAILABLE);
   }
 
   private @Nullable String findObstacle(Place place, List<String> answering, int questionCount) {

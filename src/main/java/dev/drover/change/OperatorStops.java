@@ -1,0 +1,171 @@
+package dev.drover.change;
+
+import dev.drover.format.ShellCommand;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.ConfigurationOverride.Kind;
+import dev.drover.state.ConfigurationOverride.Overrides;
+import dev.drover.state.StopOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a change of the text from undoing an operator's {@linkplain StopOption stop}. That is each
+ * override, and each stop in the text that no file is known to have added.
+ */
+final class OperatorStops {
+  private static final int MAX_LISTED = 10;
+
+  private final ShownConfiguration shown;
+  private final Configuration before;
+  private final Configuration after;
+  private final List<ConfigurationOverride> named;
+
+  /**
+   * Compares two texts.
+   *
+   * @param before the content of the shown text
+   * @param named the settings that the command sets or removes by name
+   */
+  OperatorStops(
+      ShownConfiguration shown,
+      Configuration before,
+      Configuration after,
+      List<ConfigurationOverride> named) {
+    this.shown = shown;
+    this.before = before;
+    this.after = after;
+    this.named = named;
+  }
+
+  /** Returns the stops of the new text that a later file may drop, without their values. */
+  List<ConfigurationOverride> statedByFiles() {
+    List<ConfigurationOverride> earlier = StopOption.findStops(before);
+    return StopOption.findStops(after).stream()
+        .filter(
+            stop -> shown.isStatedByFile(stop) || earlier.stream().noneMatch(stop::hasSameSubject))
+        .filter(stop -> named.stream().noneMatch(stop::hasSameSubject))
+        .map(ConfigurationOverride::removal)
+        .toList();
+  }
+
+  /** Returns the removals of overrides, such as {@code maintenance=false}, that hide a new stop. */
+  List<ConfigurationOverride> removalsOfOpposites() {
+    List<ConfigurationOverride> stops = StopOption.findStops(after);
+    return shown.overrides().stream()
+        .filter(each -> each.value() != null && !StopOption.isStop(each))
+        .filter(each -> stops.stream().anyMatch(each::hasSameSubject))
+        .map(ConfigurationOverride::removal)
+        .toList();
+  }
+
+  /**
+   * Returns why the change is rejected, with the commands that end the stops; empty if it is not.
+   */
+  Optional<String> findRejection() {
+    Overrides overrides = new Overrides(shown.stops());
+    Configuration present = overrides.apply(before);
+    Configuration next = overrides.apply(after);
+    String reasons =
+        Stream.concat(
+                shown.stops().stream(),
+                StopOption.findStops(before).stream().filter(stop -> !shown.isStatedByFile(stop)))
+            .filter(stop -> named.stream().noneMatch(stop::hasSameSubject))
+            .flatMap(stop -> explainLoss(stop, present, next).stream())
+            .distinct()
+            .limit(MAX_LISTED)
+            .collect(Collectors.joining("\n"));
+    return reasons.isEmpty()
+        ? Optional.empty()
+        : Optional.of("nothing was changed, because " + reasons);
+  }
+
+  private Optional<String> explainLoss(
+      ConfigurationOverride stop, Configuration present, Configuration next) {
+    StopOption option = StopOption.of(stop).orElseThrow();
+    if (stop.kind() == Kind.RESOURCE_OPTION) {
+      return present.findResource(stop.target()).stream()
+          .flatMap(OperatorStops::leaves)
+          .filter(leaf -> option.covers(valueFor(leaf, option, present), stop.value()))
+          .filter(leaf -> !isNamed(leaf, option))
+          .flatMap(leaf -> explainLossFor(leaf, stop, next).stream())
+          .findFirst();
+    }
+    boolean isKept =
+        stop.kind() == Kind.CLUSTER_OPTION
+            ? option.isStop(option.valueIn(next.options()))
+            : next.findNode(stop.target()).stream()
+                .allMatch(node -> option.isStop(option.valueIn(node.attributes())));
+    return isKept ? Optional.empty() : Optional.of(explainDrop(stop));
+  }
+
+  private Optional<String> explainLossFor(
+      ResourceConfig leaf, ConfigurationOverride stop, Configuration next) {
+    StopOption option = StopOption.of(stop).orElseThrow();
+    if (next.findResource(leaf.id()).isPresent()) {
+      return option.covers(valueFor(leaf, option, next), stop.value())
+          ? Optional.empty()
+          : Optional.of(explainDrop(stop));
+    }
+    return next.allResources()
+        .filter(added -> added.agent() != null && added.agent().equals(leaf.agent()))
+        .filter(added -> before.findResource(added.id()).isEmpty())
+        .filter(added -> !option.covers(valueFor(added, option, next), stop.value()))
+        .findFirst()
+        .map(
+            added ->
+                "%s, and the new resource %s may be %s under another name%nhint: give %2$s the option `%s: %s`, or first run `drover resource delete %s`"
+                    .formatted(
+                        StopOption.describe(stop),
+                        added.id(),
+                        leaf.id(),
+                        stop.name(),
+                        stop.value(),
+                        ShellCommand.quote(leaf.id())));
+  }
+
+  private String explainDrop(ConfigurationOverride stop) {
+    boolean isOverride = shown.stops().stream().anyMatch(stop::hasSameSubject);
+    return "%s, and the change would end that%nhint: run `%s` to end it, or %s"
+        .formatted(
+            StopOption.describe(stop),
+            StopCommands.toEnd(stop),
+            isOverride
+                ? "first give its members the option `%s=%s`".formatted(stop.name(), stop.value())
+                : "`%s` to keep it whatever the file says".formatted(StopCommands.toMake(stop)));
+  }
+
+  /** Whether the command sets the option for a resource, or for one that contains it. */
+  private boolean isNamed(ResourceConfig leaf, StopOption option) {
+    return enclosing(leaf, after).stream()
+        .map(each -> option.toStop(each.id()))
+        .anyMatch(stop -> named.stream().anyMatch(stop::hasSameSubject));
+  }
+
+  /** Returns the value of a resource, or else the one that it inherits. */
+  private static @Nullable String valueFor(
+      ResourceConfig leaf, StopOption option, Configuration configuration) {
+    String value = option.valueIn(configuration.resourceDefaults());
+    for (ResourceConfig each : enclosing(leaf, configuration)) {
+      String own = option.valueIn(each.meta());
+      value = own == null ? value : own;
+    }
+    return value;
+  }
+
+  /** Returns a resource and those that contain it, the outermost first. */
+  private static List<ResourceConfig> enclosing(ResourceConfig leaf, Configuration configuration) {
+    return configuration
+        .allResources()
+        .filter(each -> each.selfAndDescendants().anyMatch(part -> part.id().equals(leaf.id())))
+        .toList();
+  }
+
+  private static Stream<ResourceConfig> leaves(ResourceConfig resource) {
+    return resource.selfAndDescendants().filter(each -> each.members().isEmpty());
+  }
+}
