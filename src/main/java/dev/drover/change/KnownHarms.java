@@ -14,11 +14,11 @@ public final class KnownHarms {
   private KnownHarms() {}
 
   /**
-   * Returns the leader's rejection of new dangers. They are also the only warning of its preview.
+   * Returns the leader's rejection of new dangers. They are also the last warning of its preview.
    */
-  public static CommandResponse rejectDangers(String dangers) {
+  public static CommandResponse rejectDangers(String dangers, ChangeEffect effect) {
     return CommandResponse.rejected(describe(List.of(dangers)))
-        .withData(new ChangePreview(false, List.of(), List.of(dangers)).toResponse("").result());
+        .withData(effect.toResponse(List.of(dangers)).result());
   }
 
   /** Returns the leader's rejection of a change whose checks have not ended in time. */
@@ -34,7 +34,7 @@ public final class KnownHarms {
     ChangePreview preview = response.result().preview();
     return response.exitCode() == CommandResponse.REJECTED
         && preview != null
-        && preview.warnings().size() == 1;
+        && !preview.warnings().isEmpty();
   }
 
   /**
@@ -48,7 +48,8 @@ public final class KnownHarms {
     omitted.ifPresent(harms::add);
     checks.findFailures().ifPresent(harms::add);
     if (isDanger(verdict)) {
-      harms.add(Objects.requireNonNull(verdict.result().preview()).warnings().get(0));
+      List<String> warnings = Objects.requireNonNull(verdict.result().preview()).warnings();
+ harms.add(warnings.get(warnings.size() - 1));
       return verdict.withText(describe(harms));
     }
     if (!verdict.succeeded()) {

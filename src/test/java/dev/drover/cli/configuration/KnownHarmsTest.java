@@ -6,7 +6,6 @@ import dev.drover.daemon.TestScripts;
 import dev.drover.levels.TestLevel;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,7 +18,6 @@ class KnownHarmsTest extends SignerAndWebCluster {
   private static final String DANGEROUS =
       HEAD + DEVICE + WEB + SIGNER.replace("10s}", "10s, stop: {on-fail: ignore}}");
   private static final String FAILING_CHECK = "checks: {up: {command: \"false\", interval: 1s}}";
-
 
   @Test
   void newDangerNeedsItsSuppressionOrForce() throws IOException {
@@ -83,7 +81,8 @@ class KnownHarmsTest extends SignerAndWebCluster {
   @Test
   void missingDeviceIsAcceptedOnlyWhileCommandsBuildTheCluster() throws IOException {
     expect(1, "stonith delete switch", "[no-fencing-device]", "an attribute of the node a");
-    expect(0, apply(HEAD.replace("resources:\n", "")) + " --force --wait=1min"); expect(1, apply(HEAD + WEB), "[no-fencing-device]");
+    expect(0, apply(HEAD.replace("resources:\n", "")) + " --force --wait=1min");
+    expect(1, apply(HEAD + WEB), "[no-fencing-device]");
     expect(0, "resource create web ocf:test:service");
   }
 
@@ -133,7 +132,10 @@ class KnownHarmsTest extends SignerAndWebCluster {
 
   @Test
   void lateChecksHoldUpNeitherAConfirmationNorASkippedWait() {
-    expect(0, "node standby b --wait=1min"); expect(0, "stonith disable switch"); cluster.simulation().machine("b").powerOff(); var unused = nodesOf("web");
+    expect(0, "node standby b --wait=1min");
+    expect(0, "stonith disable switch");
+    cluster.simulation().machine("b").powerOff();
+    var unused = nodesOf("web");
     cluster.holdChecks();
     expect(0, "stonith confirm b --it-is-off");
     assertThat(cluster.run("ann", List.of("resource", "skip-wait", "signer")))

@@ -19,7 +19,8 @@ abstract class SignerAndWebCluster {
   static final String WEB = SIGNER.replace("signer", "web");
   static final String DEVICE =
       "  - {primitive: switch, agent: \"stonith:fence_ring\", parameters: {pcmk_host_list: a b}}\n";
-  static final String HEAD = "cluster: ring\ndefaults: {resource: {resource-stickiness: 1}}\nnodes: [a, b]\nresources:\n";
+  static final String HEAD =
+      "cluster: ring\ndefaults: {resource: {resource-stickiness: 1}}\nnodes: [a, b]\nresources:\n";
   static final String FILE = HEAD + DEVICE + SIGNER + WEB;
 
   @TempDir Path folder;

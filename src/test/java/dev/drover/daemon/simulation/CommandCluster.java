@@ -1,6 +1,5 @@
 package dev.drover.daemon.simulation;
 
-import java.util.stream.Stream;
 import dev.drover.change.Polling;
 import dev.drover.cli.Drover;
 import dev.drover.client.ClusterAccess;
@@ -36,6 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Simulated daemons for tests of the command line. Commands and daemons are real, and agents are
@@ -259,12 +259,14 @@ public final class CommandCluster implements AutoCloseable {
     scripts.heldStarts.remove(resource);
   }
 
-/** Keeps the checks of the configuration from running in any daemon. */
- public void holdChecks() {
- cluster.machines().stream().flatMap(machine -> Stream.ofNullable(machine.process())).forEach(process -> process.threads.pauseThread("checks"));
- }
+  /** Keeps the checks of the configuration from running in any daemon. */
+  public void holdChecks() {
+    cluster.machines().stream()
+        .flatMap(machine -> Stream.ofNullable(machine.process()))
+        .forEach(process -> process.threads.pauseThread("checks"));
+  }
 
- /** Returns the file that lists the units which the machines start at boot. */
+  /** Returns the file that lists the units which the machines start at boot. */
   public Path enabledUnitFile() {
     return folder.resolve("enabled-units");
   }

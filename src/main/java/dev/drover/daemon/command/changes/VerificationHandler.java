@@ -446,7 +446,7 @@ public final class VerificationHandler {
         .or(
             () ->
                 VerificationReport.describeDangers(guard.select(added.dangers()), positions)
-                    .map(KnownHarms::rejectDangers))
+                    .map(dangers -> KnownHarms.rejectDangers(dangers, effect)))
         .orElse(effect.toResponse(texts.stream().flatMap(String::lines).toList()));
   }
 
