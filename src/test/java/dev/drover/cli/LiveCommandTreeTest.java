@@ -84,7 +84,7 @@ class LiveCommandTreeTest {
     client = cluster.client("rita");
     CommandExamples.writeFiles(folder);
     cluster.start();
-    assertRun("applied", "config", "apply", folder.resolve("cluster.yaml").toString());
+    assertRun("applied", "config", "apply", "--force", folder.resolve("cluster.yaml").toString());
     assertRun("granted", "ticket", "grant", "siteA");
     assertRun("done", "attribute", "set", "node1", "rack", "r0");
     settle();

@@ -211,7 +211,7 @@ class LiveOperatorCommandsTest {
     assertRun(1, rejected, "otto", "node attribute a terminate=true");
     assertRun(1, rejected, "otto", "attribute set a terminate true");
     assertRun(1, rejected, "otto", "property set fencing-enabled=false");
-    assertRun(1, rejected, "otto", "resource meta web requires=nothing");
+    assertRun(1, rejected, "otto", "resource meta web requires=nothing --force");
     assertRun(1, rejected, "otto", "fence confirm --it-is-off a");
     assertRun(1, rejected, "otto", "policy apply --built-in");
   }

@@ -119,12 +119,12 @@ class ConfigApplyTest {
     assertThat(
             apply(
                 CONFIGURATION.replace(
-                    "operations:", "options: {x-wait-after-fencing: 2min}\n    operations:")))
+                    "operations:", "options: {x-wait-after-fencing: 2min}\n    operations:"), "--force"))
         .startsWith("0 ")
         .contains(unread, "policy wait-after-fencing");
     assertThat(
             cluster.run(
-                "ann", List.of("resource", "meta", "web", "x-drover-refuse-foreign-start=true")))
+                "ann", List.of("resource", "meta", "web", "x-drover-refuse-foreign-start=true", "--force")))
         .contains(misspelt)
         .doesNotContain(unread);
     assertThat(statusInOneLine()).contains(unread, misspelt);
@@ -314,7 +314,7 @@ class ConfigApplyTest {
     assertThat(live("resource move web b --for 7200 " + WAIT)).contains("expires after 7200s");
     assertThat(live("history web wbe"))
         .contains("move web from a to b: an operator's command", "did you mean `web`?");
-    assertThat(apply(text.substring(0, text.indexOf("resources:")), "--dry-run"))
+    assertThat(apply(text.substring(0, text.indexOf("resources:")), "--dry-run", "--force"))
         .contains("due to removal from the configuration");
   }
 

@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.state.StopOption;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -174,6 +175,7 @@ class ConfigurationChangeTest {
         "nodes: [n1]\nresources: [{primitive: web, agent: lsb:web, options: {target-role: Stopped}}]\n";
     store.missingLeaders = 3;
     assertTrue(new ResourceRestart("web", Duration.ZERO).start(store).isApplied());
-    assertFalse(store.text.contains("Stopped"), store.text);
+    assertEquals(List.of(StopOption.TARGET_ROLE.toStop("web").removal()), store.removedOverrides);
+ assertTrue(store.text.contains("Stopped"), "the stop of a file stays");
   }
 }

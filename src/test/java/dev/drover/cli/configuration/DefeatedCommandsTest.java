@@ -19,7 +19,7 @@ class DefeatedCommandsTest {
   private static final String CLUSTER =
       """
       cluster: ring
-      options: {fencing-enabled: false}
+      options: {fencing-enabled: false, x-suppress-fencing-disabled: no node hangs here}
       defaults: {resource: {resource-stickiness: 100}}
       nodes: [a, b]
       resources:

@@ -43,7 +43,7 @@ class GuardedChangesTest {
   private static final String WEB =
       """
       cluster: ring
-      options: {fencing-enabled: false}
+      options: {fencing-enabled: false, x-suppress-fencing-disabled: no node hangs here}
       nodes: [a, b]
       resources:
         - {primitive: web, agent: "ocf:test:service", operations: {monitor: 10s}}
@@ -59,7 +59,7 @@ class GuardedChangesTest {
         - {locate: db-clone, on: b, role: Promoted, score: 50}
         - {colocate: web, with: db-clone, with-role: Promoted, score: INFINITY}
       """;
-  private static final String AGENT_WITH_ROLES =
+  static final String AGENT_WITH_ROLES =
       """
       #!/bin/sh
       state="%1$s/services/$OCF_RESOURCE_INSTANCE.$OCF_RESKEY_CRM_meta_on_node"
@@ -223,7 +223,7 @@ class GuardedChangesTest {
           StackWalker.getInstance().forEach(frame -> callers.add(frame.getClassName()));
           return false;
         };
-    expect(0, "resource move web");
+    expect(0, "resource move web --for 1h");
     expect(0, "migrate finish --force", "Move web");
     assertThat(callers)
         .contains(QueryThread.class.getName())

@@ -162,7 +162,7 @@ class LiveConfigurationTest {
       assertOutput(0, "\"applied\" : false", command + " --output-as=json");
     }
     assertOutput(0, "applied", "node attribute a maintenance=on");
-    assertOutput(0, "applied", "node unmaintenance a");
+    assertOutput(0, "done", "node unmaintenance a");
 
     String shown = run("config show").substring("0\n".length());
     assertThat(shown).contains("priority: 2").doesNotContain("maintenance", "<cib");
@@ -183,7 +183,7 @@ class LiveConfigurationTest {
     assertOutput(
         0,
         "run `systemctl disable signer` there",
-        "resource create signer service:signer --disabled");
+        "resource create signer service:signer --disabled --force");
     cluster.waitUntil(
         "the status says so",
         () -> run("status --check").contains("ssh 10.0.0.1 systemctl disable signer"));

@@ -105,7 +105,7 @@ class ResourceCheckCommandTest {
       assertThat(run("ann", "config apply --safe " + bad))
           .startsWith("1\n")
           .contains("nothing was changed", failure);
-      assertThat(run("ann", "config apply --dry-run " + bad))
+      assertThat(run("ann", "config apply --dry-run --force " + bad))
           .startsWith("0\n")
           .contains("warning: the " + failure);
       assertThat(run("ann", "config show")).contains(GOOD);
