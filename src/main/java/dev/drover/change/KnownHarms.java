@@ -49,7 +49,7 @@ public final class KnownHarms {
     checks.findFailures().ifPresent(harms::add);
     if (isDanger(verdict)) {
       List<String> warnings = Objects.requireNonNull(verdict.result().preview()).warnings();
- harms.add(warnings.get(warnings.size() - 1));
+      harms.add(warnings.get(warnings.size() - 1));
       return verdict.withText(describe(harms));
     }
     if (!verdict.succeeded()) {

@@ -119,12 +119,15 @@ class ConfigApplyTest {
     assertThat(
             apply(
                 CONFIGURATION.replace(
-                    "operations:", "options: {x-wait-after-fencing: 2min}\n    operations:"), "--force"))
+                    "operations:", "options: {x-wait-after-fencing: 2min}\n    operations:"),
+                "--force"))
         .startsWith("0 ")
         .contains(unread, "policy wait-after-fencing");
     assertThat(
             cluster.run(
-                "ann", List.of("resource", "meta", "web", "x-drover-refuse-foreign-start=true", "--force")))
+                "ann",
+                List.of(
+                    "resource", "meta", "web", "x-drover-refuse-foreign-start=true", "--force")))
         .contains(misspelt)
         .doesNotContain(unread);
     assertThat(statusInOneLine()).contains(unread, misspelt);

@@ -1,6 +1,5 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.state.StopOption;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,6 +15,7 @@ import dev.drover.protocol.ForecastSummary;
 import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
+import dev.drover.state.StopOption;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -176,6 +176,6 @@ class ConfigurationChangeTest {
     store.missingLeaders = 3;
     assertTrue(new ResourceRestart("web", Duration.ZERO).start(store).isApplied());
     assertEquals(List.of(StopOption.TARGET_ROLE.toStop("web").removal()), store.removedOverrides);
- assertTrue(store.text.contains("Stopped"), "the stop of a file stays");
+    assertTrue(store.text.contains("Stopped"), "the stop of a file stays");
   }
 }

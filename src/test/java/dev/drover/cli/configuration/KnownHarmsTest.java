@@ -38,14 +38,15 @@ class KnownHarmsTest extends SignerAndWebCluster {
   }
 
   @Test
- void dangerThatOnlyChangesItsWordsIsNotNew() throws IOException {
- String unfenced = FILE + "options: {fencing-enabled: false}\n";
- expect(1, apply(unfenced), "[fencing-disabled]", "as a cluster option");
- expect(0, apply(unfenced) + " --force");
- expect(0, "resource delete web");
- }
+  void dangerThatOnlyChangesItsWordsIsNotNew() throws IOException {
+    String unfenced = FILE + "options: {fencing-enabled: false}\n";
+    expect(1, apply(unfenced), "[fencing-disabled]", "as a cluster option");
+    expect(0, apply(unfenced) + " --force");
+    expect(0, "resource delete web");
+  }
 
- @Test void earlierDangerHoldsUpNoOtherChange() throws IOException {
+  @Test
+  void earlierDangerHoldsUpNoOtherChange() throws IOException {
     expect(0, apply(DANGEROUS) + " --force");
     expect(0, "resource meta signer priority=1");
     expect(0, apply(DANGEROUS));

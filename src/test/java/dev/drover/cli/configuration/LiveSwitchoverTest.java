@@ -92,7 +92,7 @@ class LiveSwitchoverTest {
       assertThat(run(0, "config show")).doesNotContain("is moved to b");
 
       assertThat(run(1, "resource move db-clone --promoted")).contains("would take it back to a");
- run(0, "resource ban db-clone --promoted --wait=1min");
+      run(0, "resource ban db-clone --promoted --wait=1min");
       assertPromotedOn("b", "a");
       assertThat(run(0, "config show")).contains("db-clone (Promoted) is banned from a");
       run(0, "resource clear db-clone b --wait=1min");

@@ -1,8 +1,8 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.daemon.TestScripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.daemon.TestScripts;
 import dev.drover.levels.TestLevel;
 import java.io.IOException;
 import java.util.List;
@@ -26,22 +26,26 @@ class MoveWithoutTargetTest extends SignerAndWebCluster {
   }
 
   @Test
- void promotedRoleLeavesNoBan() throws IOException {
- TestScripts.write(folder, "ocf/resource.d/test/roles", GuardedChangesTest.AGENT_WITH_ROLES);
- String database = """
+  void promotedRoleLeavesNoBan() throws IOException {
+    TestScripts.write(folder, "ocf/resource.d/test/roles", GuardedChangesTest.AGENT_WITH_ROLES);
+    String database =
+        """
    - {clone: db-clone, options: {promotable: true}, of: {primitive: db, agent: "ocf:test:roles"}}
  constraints:
    - {locate: db-clone, on: a, role: Promoted, score: 50}
    - {locate: db-clone, on: b, role: Promoted, score: 50}
  """;
- expect(0, apply(FILE + database) + " --force --wait=1min");
- expect(0, "status", "Promoted: [ a ]");
- expect(0, "resource move db-clone --promoted --wait=1min");
- assertThat(nodesOf("db")).hasSize(2);
- assertThat(expect(0, "status --full", "Promoted")).containsPattern("Promoted b|Promoted: . b").doesNotContain("banned");
- }
+    expect(0, apply(FILE + database) + " --force --wait=1min");
+    expect(0, "status", "Promoted: [ a ]");
+    expect(0, "resource move db-clone --promoted --wait=1min");
+    assertThat(nodesOf("db")).hasSize(2);
+    assertThat(expect(0, "status --full", "Promoted"))
+        .containsPattern("Promoted b|Promoted: . b")
+        .doesNotContain("banned");
+  }
 
- @Test void banLastsUntilTheServiceHasArrived() {
+  @Test
+  void banLastsUntilTheServiceHasArrived() {
     cluster.holdStarts("web");
     expect(0, "resource move web");
     var unused = nodesOf("web");

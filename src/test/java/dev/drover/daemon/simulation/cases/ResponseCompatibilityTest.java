@@ -100,7 +100,9 @@ class ResponseCompatibilityTest {
         new ConfigurationState(
             change.index(),
             comment.length(),
-            overrides.stream().map(ConfigurationOverride::withoutSecret).toList(), List.of()), shown.result().configuration());
+            overrides.stream().map(ConfigurationOverride::withoutSecret).toList(),
+            List.of()),
+        shown.result().configuration());
     CommandResponse unknown = cluster.send("later", Map.of());
     assertTrue(unknown.result().isUnknownCommand());
   }
