@@ -59,6 +59,10 @@ class LiveCommandTreeTest {
   /** The command that needs a node without power. */
   private static final String CONFIRMATION = "stonith confirm";
 
+  /** The commands that end the stops which outlast a restore. */
+  private static final Map<String, String> OPPOSITES =
+      Map.of("disable", "enable", "unmanage", "manage");
+
   /** The index in the example of {@code config restore}. */
   private static final String EXAMPLE_INDEX = "1250";
 
@@ -120,6 +124,11 @@ class LiveCommandTreeTest {
    * helps.
    */
   private void restore(Example example) throws IOException {
+    List<String> words = example.words();
+    String opposite = words.size() > 2 ? OPPOSITES.get(words.get(1)) : null;
+    if (opposite != null) {
+      assertRun("", words.get(0), opposite, words.get(2));
+    }
     if (!replaceConfiguration().equals(configurationBefore)) {
       assertRun("", "cluster", "restore", folder.resolve("before.tar.gz").toString());
       // The removal of an operator cannot be undone.
@@ -171,6 +180,10 @@ class LiveCommandTreeTest {
 
   private List<String> words(Example example) throws IOException {
     List<String> words = new ArrayList<>(example.wordsWithFilesIn(folder));
+    if (example.text().contains("stonith delete")) {
+      // The device is the only one of its node.
+      words.add("--force");
+    }
     if (words.contains(EXAMPLE_INDEX)) {
       String checkpoints = assertRun("-", "config", "checkpoint");
       words.replaceAll(

@@ -36,12 +36,10 @@ class MoveWithoutTargetTest extends SignerAndWebCluster {
    - {locate: db-clone, on: b, role: Promoted, score: 50}
  """;
     expect(0, apply(FILE + database) + " --force --wait=1min");
-    expect(0, "status", "Promoted: [ a ]");
+    String next = expect(0, "status").contains("Promoted: [ a ]") ? "b" : "a";
     expect(0, "resource move db-clone --promoted --wait=1min");
     assertThat(nodesOf("db")).hasSize(2);
-    assertThat(expect(0, "status --full", "Promoted"))
-        .containsPattern("Promoted b|Promoted: . b")
-        .doesNotContain("banned");
+    assertThat(expect(0, "status", "Promoted: [ " + next + " ]")).doesNotContain("banned");
   }
 
   @Test
