@@ -39,11 +39,6 @@ public record LocationChange(LocationRequest request) {
   /** Returns the change of a file. The state in the file says where the resource runs. */
   public ConfigurationEdit toEdit(ClusterState state, Supplier<Scheduler> scheduler)
       throws FailedCommandException {
-    if (request.isDeparture()) {
-      throw new FailedCommandException(
-          CommandResponse.invalid(
-              "a move without a node needs a running cluster, which ends its ban\nhint: name a node, add `--for`, or use `drover resource ban`"));
-    }
     Instant now = Instant.now();
     Supplier<ClusterAssessment> assessment = () -> scheduler.get().decide(state, now).assessment();
     try {
@@ -58,6 +53,10 @@ public record LocationChange(LocationRequest request) {
         };
       }
       ConfigurationOverride location = request.toOverride(state.configuration(), assessment, now);
+      if (location.belongsToDeparture()) {
+        throw new IllegalArgumentException(
+            "a move without a node needs a running cluster, which ends its ban\nhint: name a node, add `--for`, or use `drover resource ban`");
+      }
       return document -> new LocationChanges(document).moveOrBan(location);
     } catch (IllegalArgumentException invalid) {
       throw new FailedCommandException(

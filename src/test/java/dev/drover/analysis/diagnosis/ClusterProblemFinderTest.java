@@ -650,7 +650,7 @@ class ClusterProblemFinderTest {
   void unmanagedResource() throws InputException {
     start(CONFIGURATION.replace("ocf:acme:web", "ocf:acme:web\n    options: {is-managed: false}"));
     assertProblems(
-        "WARNING web: web is not managed, because of the option `is-managed` or `maintenance`: if it fails, nothing happens. $ drover resource manage web");
+        "WARNING web: web is not managed, because of the option `is-managed` or `maintenance`: if it fails, nothing happens. Remove an option `maintenance` with `drover resource meta`. $ drover resource manage web");
   }
 
   @Test
