@@ -53,6 +53,10 @@ public record LocationChange(LocationRequest request) {
         };
       }
       ConfigurationOverride location = request.toOverride(state.configuration(), assessment, now);
+      if (location.belongsToDeparture()) {
+        throw new IllegalArgumentException(
+            "a move without a node needs a running cluster, which ends its ban\nhint: name a node, add `--for`, or use `drover resource ban`");
+      }
       return document -> new LocationChanges(document).moveOrBan(location);
     } catch (IllegalArgumentException invalid) {
       throw new FailedCommandException(
@@ -69,6 +73,17 @@ public record LocationChange(LocationRequest request) {
   public Result send(ClusterStore store, Mode mode, CommandGuard guard)
       throws IOException, InputException {
     ConfigurationText present = store.read();
+    if (request.isDeparture() && store.shown().isFromOlderLeader()) {
+      // That leader would never end the ban.
+      return new LocationChange(
+              new LocationRequest(
+                  request.resource(),
+                  null,
+                  request.score(),
+                  request.role(),
+                  LocationRequest.DEPARTURE_LIMIT))
+          .send(store, mode, guard);
+    }
     Set<String> subjects = subjects(present);
     ConfigurationChange change = new ConfigurationChange(store, mode);
     var expiry = Stream.ofNullable(request.duration()).map(DurationFormat::format);

@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * @param fencingRecords the latest completed fencings, oldest first
  * @param lastChange the last change of configuration or rules; null if there was none
  * @param nodes the list of nodes; null if it was never changed
+ * @param statedStops the {@linkplain StopOption stops} in the text that a file is known to have
+ *     added, so that a file may drop them; without their values, and null if there are none. Any
+ *     other one may be an operator's. Members before protocol version 8 forget the list, which only
+ *     protects more stops.
  * @param fileDefaults those of the stored cluster file; null for a CIB, and until every member
  *     knows them
  */
@@ -40,7 +44,38 @@ public record ClusterStateSnapshot(
     @StoredName("fencings") List<FencingRecord> fencingRecords,
     @StoredName("changed") @Nullable LastChange lastChange,
     @Nullable NodeList nodes,
+    @Nullable List<ConfigurationOverride> statedStops,
     @Nullable FileDefaults fileDefaults) {
+  /** Creates a state in which any stop may be an operator's. */
+  public ClusterStateSnapshot(
+      long index,
+      long configurationIndex,
+      String configurationName,
+      String configurationText,
+      List<ConfigurationOverride> overrides,
+      long rulesIndex,
+      Map<String, String> rules,
+      ReportedClusterStatus status,
+      List<ClusterEvent> events,
+      List<FencingRecord> fencingRecords,
+      @Nullable LastChange lastChange,
+      @Nullable NodeList nodes) {
+    this(
+        index,
+        configurationIndex,
+        configurationName,
+        configurationText,
+        overrides,
+        rulesIndex,
+        rules,
+        status,
+        events,
+        fencingRecords,
+        lastChange,
+        nodes,
+        null,
+        null);
+  }
 
   /** Returns when the list of nodes changed last, in milliseconds since 1970; null if unknown. */
   public @Nullable Long findLastChangeOfNodes() {
@@ -71,6 +106,7 @@ public record ClusterStateSnapshot(
         fencingRecords,
         lastChange,
         newNodes,
+        statedStops,
         fileDefaults);
   }
 
@@ -87,7 +123,6 @@ public record ClusterStateSnapshot(
         new ReportedClusterStatus(true, null, null, List.of(), List.of()),
         List.of(),
         List.of(),
-        null,
         null,
         null);
   }
@@ -106,6 +141,7 @@ public record ClusterStateSnapshot(
       long newIndex,
       String newName,
       String newText,
+      @Nullable List<ConfigurationOverride> newStatedStops,
       List<ConfigurationOverride> newOverrides,
       LastChange newChange,
       List<ClusterEvent> newEvents) {
@@ -122,6 +158,7 @@ public record ClusterStateSnapshot(
         fencingRecords,
         newChange,
         nodes,
+        newStatedStops,
         fileDefaults);
   }
 
@@ -146,6 +183,7 @@ public record ClusterStateSnapshot(
         fencingRecords,
         lastChange,
         nodes,
+        statedStops,
         newDefaults);
   }
 
@@ -167,6 +205,7 @@ public record ClusterStateSnapshot(
         fencingRecords,
         newChange,
         nodes,
+        statedStops,
         fileDefaults);
   }
 
@@ -188,6 +227,7 @@ public record ClusterStateSnapshot(
         newFencingRecords,
         lastChange,
         nodes,
+        statedStops,
         fileDefaults);
   }
 

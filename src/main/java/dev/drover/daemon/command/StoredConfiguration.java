@@ -14,6 +14,7 @@ import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Overrides;
 import dev.drover.state.LogEntry;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -108,6 +109,11 @@ public final class StoredConfiguration {
             .storedWith(snapshot.fileDefaults());
   }
 
+  /** Returns the stops in the file that another file may drop. */
+  public List<ConfigurationOverride> statedStops() {
+    return Objects.requireNonNullElse(snapshot().statedStops(), List.of());
+  }
+
   public List<ConfigurationOverride> overridesWith(List<ConfigurationOverride> changes) {
     return Overrides.change(snapshot().overrides(), changes, context.currentTimeMillis());
   }
@@ -137,6 +143,7 @@ public final class StoredConfiguration {
             author,
             context.currentTimeMillis(),
             change.removals().isEmpty() ? null : change.removals(),
+            change.statedStops().isEmpty() ? null : change.statedStops(),
             mayUseFileDefaults() ? Boolean.TRUE : null),
         respond);
   }

@@ -24,7 +24,7 @@ public final class SnapshotCopies {
         List.of(),
         List.of(),
         snapshot.lastChange(),
-        snapshot.nodes(),
+        snapshot.nodes(), snapshot.statedStops(),
         snapshot.fileDefaults());
   }
 }

@@ -15,6 +15,7 @@ import dev.drover.protocol.ForecastSummary;
 import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
+import dev.drover.state.StopOption;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -77,7 +78,7 @@ class ConfigurationChangeTest {
     }
 
     @Override
-    public List<ConfigurationOverride> findOverrides(List<ConfigurationOverride> overrides) {
+    public List<ConfigurationOverride> findEffective(List<ConfigurationOverride> overrides) {
       return overrides;
     }
 
@@ -174,6 +175,7 @@ class ConfigurationChangeTest {
         "nodes: [n1]\nresources: [{primitive: web, agent: lsb:web, options: {target-role: Stopped}}]\n";
     store.missingLeaders = 3;
     assertTrue(new ResourceRestart("web", Duration.ZERO).start(store).isApplied());
-    assertFalse(store.text.contains("Stopped"), store.text);
+    assertEquals(List.of(StopOption.TARGET_ROLE.toStop("web").removal()), store.removedOverrides);
+    assertTrue(store.text.contains("Stopped"), "the stop of a file stays");
   }
 }

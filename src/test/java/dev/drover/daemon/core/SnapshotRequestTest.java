@@ -39,6 +39,6 @@ class SnapshotRequestTest {
 
   private static LogEntry file(long expectedIndex, String text) {
     return new LogEntry.ConfigurationChange(
-        expectedIndex, "cluster.yaml", text, "root", 0, null, null);
+        expectedIndex, "cluster.yaml", text, "root", 0, null);
   }
 }

@@ -35,6 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Simulated daemons for tests of the command line. Commands and daemons are real, and agents are
@@ -256,6 +257,13 @@ public final class CommandCluster implements AutoCloseable {
 
   public void releaseStarts(String resource) {
     scripts.heldStarts.remove(resource);
+  }
+
+  /** Keeps the checks of the configuration from running in any daemon. */
+  public void holdChecks() {
+    cluster.machines().stream()
+        .flatMap(machine -> Stream.ofNullable(machine.process()))
+        .forEach(process -> process.threads.pauseThread("checks"));
   }
 
   /** Returns the file that lists the units which the machines start at boot. */

@@ -31,7 +31,7 @@ class FileDefaultsTest {
     cluster.awaitLeader();
     cluster.runFor(Duration.ofSeconds(10));
     ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
-    byte[] entry = MessageCodec.encode(new LogEntry.ConfigurationChange(-1, "cluster.yaml", withJob(cluster), "ann", 0, null, null));
+    byte[] entry = MessageCodec.encode(new LogEntry.ConfigurationChange(-1, "cluster.yaml", withJob(cluster), "ann", 0, null));
     leader.loop().execute(() -> { var unused = leader.replica().append(entry); });
     return cluster;
   }
