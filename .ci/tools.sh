@@ -26,8 +26,8 @@ install_missing() {
 
 # Installs the programs that the tests of the level `real` need. The package prometheus contains promtool.
 install_test_tools() {
-  install_missing chromium dbus fence-agents iproute2 neovim pacemaker pacemaker-cli-utils patch pcs postgresql-15 procps prometheus \
-    python3 resource-agents resource-agents-paf systemd
+  install_missing chromium dbus fence-agents ipmitool iproute2 neovim openipmi pacemaker pacemaker-cli-utils patch pcs postgresql-15 \
+    procps prometheus python3 resource-agents resource-agents-paf snmp snmpd sudo systemd
 }
 
 install_lab() {

@@ -63,7 +63,7 @@ find_java() {
     fi
   done
   die "Java 17 or later was not found" \
-    "run \`apt-get install $java_package\` (Debian) or \`dnf install java-17-openjdk-headless\` (RHEL), or set JAVA_HOME"
+    "run \`apt-get install $java_package\` (Debian) or \`dnf install java-21-openjdk-headless\` (RHEL), or set JAVA_HOME"
 }
 
 # of two simultaneous first starts only one does the work

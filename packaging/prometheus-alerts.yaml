@@ -89,13 +89,6 @@ groups:
           summary: A node of {{ $labels.job }} could not be fenced
           description: "Until it is fenced, its services start nowhere else. `drover status` names the node and the reason."
 
-      - alert: DroverCertificateEnds
-        expr: drover_certificate_end_timestamp_seconds - time() < 30 * 86400
-        labels: {severity: warning}
-        annotations:
-          summary: The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
-          description: "From then on no other node accepts its connections: `drover cluster renew --directory DIR`"
-
       - alert: DroverDiskFull
         expr: drover_data_free_bytes < 500e6
         for: 5m

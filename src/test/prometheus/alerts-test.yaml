@@ -13,7 +13,6 @@ tests:
       - {series: 'ha_cluster_pacemaker_nodes{job="drover", instance="a", node="b", status="online"}', values: 1x20}
       - {series: 'ha_cluster_pacemaker_fail_count{job="drover", instance="a", node="b", resource="web"}', values: 0x20}
       - {series: 'drover_fencings_total{job="drover", instance="a", result="failed"}', values: 3x20}
-      - {series: 'drover_certificate_end_timestamp_seconds{job="drover", instance="a"}', values: 8640000x20}
       - {series: 'drover_data_free_bytes{job="drover", instance="a"}', values: 9000000000x20}
       - {series: 'drover_failover_ready{job="drover", instance="a", resource="web"}', values: 1x80}
       - {series: 'drover_readiness_current{job="drover", instance="a"}', values: 1x40 0x4 1x36}
@@ -27,7 +26,6 @@ tests:
       - {eval_time: 4m, alertname: DroverResourceDown, exp_alerts: []}
       - {eval_time: 4m, alertname: DroverResourceFailed, exp_alerts: []}
       - {eval_time: 4m, alertname: DroverFencingFailed, exp_alerts: []}
-      - {eval_time: 4m, alertname: DroverCertificateEnds, exp_alerts: []}
       - {eval_time: 4m, alertname: DroverDiskFull, exp_alerts: []}
 
   - name: a member that is cut off does not hide what the others see
@@ -68,7 +66,6 @@ tests:
       - {series: 'drover_problems{job="drover", instance="a", kind="resource", severity="error", subject="web"}', values: 1x20}
       - {series: 'ha_cluster_pacemaker_fail_count{job="drover", instance="a", node="b", resource="web"}', values: 1000000x20}
       - {series: 'drover_fencings_total{job="drover", instance="a", result="failed"}', values: 0x8 1x12}
-      - {series: 'drover_certificate_end_timestamp_seconds{job="drover", instance="a"}', values: 86640x20}
       - {series: 'drover_data_free_bytes{job="drover", instance="a"}', values: 1048576x40}
     alert_rule_test:
       - eval_time: 4m
@@ -120,13 +117,6 @@ tests:
             exp_annotations:
               summary: A node of drover could not be fenced
               description: "Until it is fenced, its services start nowhere else. `drover status` names the node and the reason."
-      - eval_time: 4m
-        alertname: DroverCertificateEnds
-        exp_alerts:
-          - exp_labels: {job: drover, instance: a, severity: warning}
-            exp_annotations:
-              summary: The certificate of a expires in 1d 0h 0m 0s
-              description: "From then on no other node accepts its connections: `drover cluster renew --directory DIR`"
       - eval_time: 6m
         alertname: DroverDiskFull
         exp_alerts:

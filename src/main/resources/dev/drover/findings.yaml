@@ -133,6 +133,13 @@ Fencing devices:
       Every way of fencing a virtual machine needs its hypervisor, as `fence_pve`
       and `fence_virsh` do. When the host fails, nothing can confirm that its
       guest is off. Add a witness, and make `watchdog` the last level.
+  signer-needs-virtual-watchdog:
+    see: docs/guarantees.md
+    text: |-
+      The cluster has a signer, and a virtual machine whose last fencing level is
+      `watchdog`. That watchdog stands still while the machine is paused, even if
+      the hypervisor emulates it, so the signer can run twice afterwards. Prefer
+      a device that turns the host off.
   fencing-shares-power:
     severity: [danger]
     text: |-

@@ -219,7 +219,8 @@ Nodes and fencing:
   node-silent:
     text: |-
       A node is reachable, but does not report its operations to the leader. Read
-      its log with `journalctl -u drover`.
+      its log with `journalctl -u drover`. If fencing is enabled, the node is
+      fenced after another minute.
   node-changing:
     see: docs/maintenance.md
     text: |-
@@ -305,16 +306,6 @@ Nodes and fencing:
       Nodes were almost lost several times. A slightly longer pause would get a
       healthy node fenced. Remove the cause of the pauses, or raise
       `node-timeout`.
-  certificate-expiring:
-    see: docs/security.md
-    text: |-
-      A certificate expires within 30 days. Replace it with
-      `drover cluster renew`.
-  certificate-expired:
-    see: docs/security.md
-    text: |-
-      A certificate has expired. Its owner can open no new connection. Replace it
-      with `drover cluster renew`.
   disk-space-low:
     text: |-
       A node has less than 500 MB left for its data. Free some space: a member

@@ -30,10 +30,15 @@
 "An instance whose promotion has failed twice leaves the role to a healthy one, even if it is pinned there":
   fires:
     given:
-      - Resource: {id: "db:0", kind: PRIMITIVE, promotable: true, failCountName: db}
+      - Resource: {id: "db:0", kind: PRIMITIVE, promotable: true, failCountName: db, baseName: db}
       - CurrentFailCount: [db, n1, 2]
       - RoleFailCount: [db, n1, promote, 2]
     concludes: [{LimitedReadiness: ["db:0", n1, CANNOT_BE_PROMOTED, failed promotions]}]
   silent:
     - changed: {RoleFailCount: {count: 1}}
     - with: {RunningInstance: ["db:0", n1, true]}
+    - with:
+        - LastLocation: [db, PROMOTED, n1, 100]
+        - RoleFailCount: [db, n2, promote, 2]
+        - CountedFailure: [db, db, n1, promote, 50]
+        - CountedFailure: [db, db, n2, promote, 200]

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps an operator's open connections, and matches each response to its request. Thread-safe. */
@@ -26,7 +27,18 @@ final class CommandClientConnections implements ConnectionListener {
   private final List<Connection> connections = new ArrayList<>();
   private final Map<Long, PendingRequest> pendingRequests = new HashMap<>();
   private final Map<String, String> connectProblems = new TreeMap<>();
+  private final Supplier<String> rejection;
+  private boolean wasRejected;
   private long lastNumber;
+
+  /**
+   * Creates an instance without connections.
+   *
+   * @param rejection explains why a member may have ended the handshake, which TLS does not say
+   */
+  CommandClientConnections(Supplier<String> rejection) {
+    this.rejection = rejection;
+  }
 
   /**
    * Returns the oldest open connection, and waits until there is one.
@@ -48,7 +60,8 @@ final class CommandClientConnections implements ConnectionListener {
                 + (connectProblems.isEmpty()
                     ? "none is reachable"
                     : String.join("; ", connectProblems.values()))
-                + "\nhint: check that the daemons are running, and that `--site` names the right cluster");
+                + "\n"
+                + advise());
       }
       try {
         wait(left);
@@ -58,6 +71,12 @@ final class CommandClientConnections implements ConnectionListener {
       }
     }
     return connections.get(0);
+  }
+
+  private String advise() {
+    return wasRejected
+        ? rejection.get()
+        : "hint: check that the daemons are running, and that `--site` names the right cluster";
   }
 
   /** Registers a request, and returns the number that the request must contain. */
@@ -132,6 +151,7 @@ final class CommandClientConnections implements ConnectionListener {
 
   @Override
   public synchronized void connectFailed(Disconnection disconnection) {
+    wasRejected |= disconnection.reason() == Disconnection.DisconnectReason.TLS;
     connectProblems.put(
         disconnection.remoteAddress(),
         disconnection.remoteAddress() + ": " + disconnection.detail());

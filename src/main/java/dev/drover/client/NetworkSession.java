@@ -12,10 +12,12 @@ import dev.drover.transport.ConnectionLimits;
 import dev.drover.transport.Dialer;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.SiteConfiguration;
+import dev.drover.transport.tls.CertificatePeriod;
 import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +37,7 @@ final class NetworkSession implements ClusterAccess.Channel {
   private static final Duration FIRST_ATTEMPT_TIMEOUT = Duration.ofSeconds(15);
 
   private final SiteConfiguration site;
-  private final CommandClientConnections connections = new CommandClientConnections();
+  private final CommandClientConnections connections;
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("calling"));
   private final List<Dialer> dialers = new ArrayList<>();
@@ -46,7 +48,11 @@ final class NetworkSession implements ClusterAccess.Channel {
     ConnectionFactory connectionFactory;
     try {
       TlsCredentials credentials = TlsCredentials.read(site.tls());
-      credentials.rejectRevoked(site::revokes);
+      credentials.follow(site::nodeList);
+      CertificatePeriod period = CertificatePeriod.of(credentials.certificate());
+      connections =
+          new CommandClientConnections(
+              () -> OperatorCertificate.explainRejection(site, period, Instant.now()));
       connectionFactory =
           new ConnectionFactory(credentials, ConnectionLimits.defaults(), networkThreads);
     } catch (IOException e) {

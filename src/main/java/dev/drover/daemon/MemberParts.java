@@ -214,7 +214,14 @@ final class MemberParts {
             replicatedState,
             log,
             new ActiveLeaderFactory(
-                context, rules, messaging, membership, networkCheck, runtime.leaseClock, fencing),
+                context,
+                rules,
+                messaging,
+                membership,
+                networkCheck,
+                health::mayBlameOthers,
+                runtime.leaseClock,
+                fencing),
             failover,
             leaderLossHandler,
             member::isClosed);

@@ -261,7 +261,7 @@ public class SystemEnvironment implements DaemonEnvironment {
 
   @Override
   public void follow(NodeDirectory nodes) {
-    credentials.rejectRevoked((peer, time) -> nodes.site().revokes(peer, time));
+    credentials.follow(() -> nodes.site().nodeList());
     nodes.onChange(this::adjustLimits);
     adjustLimits(nodes.site().nodeList());
   }

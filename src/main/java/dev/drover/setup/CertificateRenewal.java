@@ -27,11 +27,16 @@ public final class CertificateRenewal {
   private static final String OLD_SUFFIX = ".old";
 
   private final ClusterFolder clusterFolder;
-  private final Duration validFor;
+  private final Duration operatorValidity;
 
-  public CertificateRenewal(ClusterFolder clusterFolder, Duration validFor) {
+  /**
+   * Creates a renewal.
+   *
+   * @param operatorValidity how long the certificates of operators are valid, except those of nodes
+   */
+  public CertificateRenewal(ClusterFolder clusterFolder, Duration operatorValidity) {
     this.clusterFolder = clusterFolder;
-    this.validFor = validFor;
+    this.operatorValidity = operatorValidity;
   }
 
   /**
@@ -92,7 +97,8 @@ public final class CertificateRenewal {
               authority,
               folder,
               isOperator ? NewClusterNodes.OPERATOR : ClusterFolder.NODE_FILE_NAME,
-              hosts);
+              hosts,
+              isOperator ? operatorValidity : ClusterFolder.LASTING_VALIDITY);
       if (!isOperator) {
         requireHolder(own, name);
       }
@@ -101,7 +107,13 @@ public final class CertificateRenewal {
       renewed.add(new RenewedFolder(name, certificate, CertificateIssuer.addressesOf(certificate)));
       Path nodeOperator = folder.resolve(PeerRole.OPERATOR.text());
       if (!isOperator && Files.isDirectory(nodeOperator)) {
-        Replacement operator = issue(authority, nodeOperator, NewClusterNodes.OPERATOR, List.of());
+        Replacement operator =
+            issue(
+                authority,
+                nodeOperator,
+                NewClusterNodes.OPERATOR,
+                List.of(),
+                ClusterFolder.LASTING_VALIDITY);
         requireHolder(operator, NodeList.NODE_OPERATOR_PREFIX + name);
         replacements.add(operator);
       }
@@ -123,7 +135,8 @@ public final class CertificateRenewal {
     }
   }
 
-  private Replacement issue(Credential authority, Path folder, String fileName, List<String> hosts)
+  private static Replacement issue(
+      Credential authority, Path folder, String fileName, List<String> hosts, Duration validFor)
       throws IOException, GeneralSecurityException {
     X509Certificate old = new PemFiles(folder).readCertificate(fileName);
     return new Replacement(

@@ -44,7 +44,11 @@ public final class ClusterFolder {
   /** The name, without extension, of the files with a node's certificate and key. */
   public static final String NODE_FILE_NAME = "node";
 
-  private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(20 * 365);
+  /**
+   * The time that the certificates of the authority, of nodes and of their operators state. They
+   * are accepted after it, too.
+   */
+  static final Duration LASTING_VALIDITY = Duration.ofDays(20 * 365);
 
   static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
@@ -74,6 +78,7 @@ public final class ClusterFolder {
   /**
    * Creates the directory with all its files, or nothing if an error occurs.
    *
+   * @param days how long the certificate of the first operator is valid
    * @throws FileAlreadyExistsException if the path exists already
    */
   public void create(NewClusterNodes clusterNodes, Path dataFolder, int days)
@@ -125,10 +130,13 @@ public final class ClusterFolder {
   }
 
   private static void writeFiles(
-      Path temporaryFolder, NewClusterNodes clusterNodes, Path dataFolder, Duration validFor)
+      Path temporaryFolder,
+      NewClusterNodes clusterNodes,
+      Path dataFolder,
+      Duration operatorValidity)
       throws IOException, GeneralSecurityException {
     CertificateIssuer issuer = createIssuer();
-    Credential authority = issuer.createAuthority(clusterNodes.cluster(), AUTHORITY_VALIDITY);
+    Credential authority = issuer.createAuthority(clusterNodes.cluster(), LASTING_VALIDITY);
     new PemFiles(temporaryFolder).writeAuthority(authority);
     DurableFiles.createPrivate(temporaryFolder.resolve("authority.key.txt"), AUTHORITY_KEY_README);
     for (Map.Entry<String, SiteConfiguration> each :
@@ -140,6 +148,8 @@ public final class ClusterFolder {
               .filter(entry -> entry.name().equals(site.node()))
               .flatMap(entry -> entry.hosts().stream())
               .toList();
+      Duration validFor =
+          each.getKey().equals(NewClusterNodes.OPERATOR) ? operatorValidity : LASTING_VALIDITY;
       writeSite(folder, site, authority, issuer.issue(authority, site.identity(), hosts, validFor));
     }
   }

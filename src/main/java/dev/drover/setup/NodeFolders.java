@@ -17,7 +17,6 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -117,8 +116,7 @@ public final class NodeFolders {
   }
 
   /** Creates the directory of a node that is being added, unless it exists. */
-  public void create(
-      NewClusterNodes.NewNode node, NodeList nodes, SiteConfiguration template, Duration validFor)
+  public void create(NewClusterNodes.NewNode node, NodeList nodes, SiteConfiguration template)
       throws IOException, GeneralSecurityException {
     if (Files.exists(cluster.nodeFolder(node.name()))) {
       return;
@@ -138,7 +136,7 @@ public final class NodeFolders {
           folder,
           site,
           authority,
-          issuer.issue(authority, site.identity(), node.hosts(), validFor));
+          issuer.issue(authority, site.identity(), node.hosts(), ClusterFolder.LASTING_VALIDITY));
       if (node.role() != PeerRole.WORKER) {
         SiteConfiguration operator =
             NewClusterNodes.operatorSite(NodeList.NODE_OPERATOR_PREFIX + node.name(), site);
@@ -147,7 +145,8 @@ public final class NodeFolders {
                 folder.resolve(NewClusterNodes.OPERATOR), ClusterFolder.OWNER_ONLY),
             operator,
             authority,
-            issuer.issue(authority, operator.identity(), List.of(), validFor));
+            issuer.issue(
+                authority, operator.identity(), List.of(), ClusterFolder.LASTING_VALIDITY));
       }
       SiteFile.in(folder).follow(nodes);
       DurableFiles.replace(folder, cluster.nodeFolder(node.name()));

@@ -19,7 +19,9 @@ public record Disconnection(
     PLAIN_TEXT,
     /** The remote side sent no certificate. */
     NO_CERTIFICATE,
-    /** The certificate has expired, comes from another authority, or is for another address. */
+    /**
+     * The certificate is not valid now, comes from another authority, or is for another address.
+     */
     UNTRUSTED,
     /** TLS failed for another reason. The remote side may have rejected this side's certificate. */
     TLS,

@@ -85,7 +85,7 @@ class CommandClientConnectionsTest {
                 .connect(
                     connectionAcceptor.boundAddress(),
                     member,
-                    new CommandClientConnections(),
+                    new CommandClientConnections(() -> "rejected"),
                     new Backoff(Duration.ofSeconds(30), Duration.ofSeconds(30), new Random(1)),
                     timer)) {
       assertTrue(
@@ -99,7 +99,7 @@ class CommandClientConnectionsTest {
 
   @Test
   void waitsBeyondTheTimeoutUntilEachAddressHasFailed() throws Exception {
-    CommandClientConnections connections = new CommandClientConnections();
+    CommandClientConnections connections = new CommandClientConnections(() -> "rejected");
     connections.connectFailed(
         new Disconnection(DisconnectReason.UNREACHABLE, "a", null, "refused"));
     FutureTask<Connection> waiting =
@@ -119,7 +119,7 @@ class CommandClientConnectionsTest {
   void givesUpOnAnAttemptThatNeverEnds() {
     assertThatThrownBy(
             () ->
-                new CommandClientConnections()
+                new CommandClientConnections(() -> "rejected")
                     .awaitConnection(1, Duration.ZERO, Duration.ofMillis(10)))
         .hasMessageContaining("none is reachable");
   }

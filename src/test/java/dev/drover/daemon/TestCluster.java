@@ -65,7 +65,7 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
   private final Map<String, Address> metricsAddresses = new LinkedHashMap<>();
 
   private final String clusterName;
-  private final Credential authority;
+  private Credential authority;
   private final CertificateIssuer issuer =
       new CertificateIssuer(Clock.systemUTC(), new SecureRandom());
 
@@ -216,6 +216,28 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
         new PeerIdentity(clusterName, role, name),
         List.of("127.0.0.1"),
         Duration.ofDays(60));
+  }
+
+  /** Replaces the authority by one that has expired. All certificates must be issued again. */
+  void useExpiredAuthority() throws Exception {
+    authority = issuerAt(Duration.ofDays(-1000)).createAuthority(clusterName, Duration.ofDays(900));
+    Files.delete(tls("").authority());
+    new PemFiles(folder).writeAuthority(authority.certificate());
+  }
+
+  /** Replaces a certificate by one that was issued at another time, and is valid for 730 days. */
+  void reissue(String name, PeerRole role, Duration fromNow) throws Exception {
+    Files.deleteIfExists(tls(name).certificate());
+    Files.deleteIfExists(tls(name).key());
+    PeerIdentity peer = new PeerIdentity(clusterName, role, name);
+    new PemFiles(folder)
+        .writeNode(
+            name,
+            issuerAt(fromNow).issue(authority, peer, List.of("127.0.0.1"), Duration.ofDays(730)));
+  }
+
+  private static CertificateIssuer issuerAt(Duration fromNow) {
+    return new CertificateIssuer(Clock.offset(Clock.systemUTC(), fromNow), new SecureRandom());
   }
 
   Credential authority() {

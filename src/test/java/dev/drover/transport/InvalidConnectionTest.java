@@ -195,7 +195,7 @@ class InvalidConnectionTest {
       case EXPIRED_CERTIFICATE ->
           connectWithTls(
                   certificates.issueWithUris(
-                      now.minus(Duration.ofDays(2)), "drover://shop/member/bob"))
+                      now.minus(Duration.ofDays(2)), "drover://shop/operator/bob"))
               .send(new byte[1]);
       case OLD_TLS ->
           new RawTlsClient(

@@ -64,6 +64,7 @@ class BuiltInChecksTest {
   private static final String LEVELS =
       "fencing: [{node: a, level: 1, devices: [off-a]}, {node: a, level: 2, devices: [watchdog]}]";
   private static final String IPMI = "fence_apc => fence_ipmilan";
+  private static final String VIRTUAL = "fence_apc => fence_virsh";
   private static final String THIRD_NODE = "  b:\n =>   b:\n  c:\n";
   private static final String OUTLET =
       "resource: {primitive: pdu, agent: \"stonith:fence_apc\", parameters: {pcmk_host_list: a}}";
@@ -441,6 +442,10 @@ class BuiltInChecksTest {
                   NO_EXPIRY,
                   "resource: {clone: node-checks, of: {primitive: p, agent: \"lsb:p\", operations: {monitor: 5s}}}")
               .butNot(NO_EXPIRY, NODE_CHECK),
+          reports("signer-needs-virtual-watchdog", "web", VIRTUAL, WATCHDOG, LEVELS, WEB_SIGNS)
+              .butNot(VIRTUAL, WATCHDOG, LEVELS)
+              .butNot(VIRTUAL, WATCHDOG, WEB_SIGNS)
+              .butNot(WATCHDOG, LEVELS, WEB_SIGNS),
           reports("signer-without-handover", "web", "systemd:web => systemd:icon-validator")
               .unless(WEB_SIGNS)
               .unless(ofWeb("x-handover-margin: 5s"))

@@ -21,18 +21,13 @@ import dev.drover.model.status.NodeState;
 import dev.drover.transport.peer.Address;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Finds problems with connections, certificates, disks and rules. */
+/** Finds problems with connections, disks and rules. */
 final class MembershipProblems extends ProblemSearch {
-  /** A certificate is reported this long before its end. */
-  private static final Duration CERTIFICATE_NOTICE = Duration.ofDays(30);
-
   /** A member that returns regains its vote within this time, even on a busy machine. */
   private static final Duration CATCH_UP_TIME = Duration.ofSeconds(30);
 
@@ -65,7 +60,6 @@ final class MembershipProblems extends ProblemSearch {
       }
     }
     SortedMap<String, NodeCondition> conditions = new TreeMap<>(observation.conditions());
-    addCertificateProblems(conditions);
     conditions.forEach(this::addDiskProblem);
     conditions.forEach(this::addBootProblem);
     return problems;
@@ -204,44 +198,6 @@ final class MembershipProblems extends ProblemSearch {
                 link.address().replaceFirst(":\\d+$", "").replaceAll("[\\[\\]]", "")));
       }
     }
-  }
-
-  /**
-   * Adds one problem for all certificates that end soon, because they are often created together.
-   */
-  private void addCertificateProblems(SortedMap<String, NodeCondition> conditions) {
-    List<String> nodes = new ArrayList<>();
-    Duration shortest = CERTIFICATE_NOTICE;
-    for (Map.Entry<String, NodeCondition> node : conditions.entrySet()) {
-      Duration left = Duration.between(observation.now(), node.getValue().certificateEnd());
-      if (left.compareTo(CERTIFICATE_NOTICE) < 0) {
-        nodes.add(node.getKey());
-        shortest = left.compareTo(shortest) < 0 ? left : shortest;
-      }
-    }
-    if (nodes.isEmpty()) {
-      return;
-    }
-    String subject = nodes.size() == 1 ? nodes.get(0) : ClusterProblem.CLUSTER;
-    String names = ProblemText.join(nodes);
-    Remedy remedy =
-        nodes.size() == 1
-            ? RemedyKind.RENEW_CERTIFICATE.of(subject)
-            : RemedyKind.RENEW_CERTIFICATES.of();
-    problems.add(
-        shortest.isNegative()
-            ? ClusterProblem.error(
-                ProblemId.CERTIFICATE_EXPIRED,
-                subject,
-                "The certificate of %s has expired: no other node accepts its connections"
-                    .formatted(names),
-                remedy)
-            : ClusterProblem.warning(
-                ProblemId.CERTIFICATE_EXPIRING,
-                subject,
-                "The certificate of %s expires in %s: from then on, no other node accepts its connections"
-                    .formatted(names, ClusterObservation.describe(shortest)),
-                remedy));
   }
 
   private void addDiskProblem(String node, NodeCondition condition) {

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What only a node itself knows of its machine.
  *
- * @param certificateEnd when the node's certificate in use ends
+ * @param certificateEnd the expiry that the node's certificate states, which only a leader of 0.7.0
+ *     enforces and reports
  * @param freeBytes the space that is left for the node's data
  * @param dataFolder the directory of that data
  * @param disabledUnit the unit of the daemon, if systemd would not start it at boot

@@ -2,6 +2,7 @@ package dev.drover.cli.common;
 
 import dev.drover.client.ClusterAccess;
 import dev.drover.client.CommandClient;
+import dev.drover.client.OperatorCertificate;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.core.NodeListFile;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,8 @@ public final class SiteOption {
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
+
+  private boolean hasCheckedExpiry;
 
   /** Creates an option with a value, for a command that declares the option itself. */
   public static SiteOption of(Path file, CommandSpec spec) {
@@ -61,7 +65,14 @@ public final class SiteOption {
 
   /** Creates a sender that prints responses to the given writers. */
   public CommandSender createSender(PrintWriter out, PrintWriter err) throws InputException {
-    return new CommandSender(createClient(), out, err);
+    return new CommandSender(createClient(err), out, err);
+  }
+
+  /** Creates a client, and prints a warning about its certificate to the given writer. */
+  public CommandClient createClient(PrintWriter err) throws InputException {
+    CommandClient client = createClient();
+    warnOfExpiry(client.site(), err);
+    return client;
   }
 
   /**
@@ -134,6 +145,23 @@ public final class SiteOption {
    * for that node's daemon.
    */
   public SiteConfiguration readOperatorSite() throws InputException {
+    SiteConfiguration operator = findOperatorSite();
+    if (spec != null && spec.commandLine() != null) {
+      warnOfExpiry(operator, spec.commandLine().getErr());
+    }
+    return operator;
+  }
+
+  /** Warns if an operator's certificate expires soon, unless this option has done that before. */
+  private void warnOfExpiry(SiteConfiguration operator, PrintWriter err) {
+    if (!hasCheckedExpiry) {
+      hasCheckedExpiry = true;
+      OperatorCertificate.findWarning(operator, Instant.now())
+          .ifPresent(warning -> Diagnostics.warning(err, warning));
+    }
+  }
+
+  private SiteConfiguration findOperatorSite() throws InputException {
     Path selected = file();
     Path operatorFile = selected.resolveSibling(PeerRole.OPERATOR.text()).resolve("site.yaml");
     boolean hasOperatorFile = Files.exists(operatorFile);

@@ -6,6 +6,7 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
+import dev.drover.format.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -59,6 +60,7 @@ public final class CibCommands {
       if (target == null) {
         spec.commandLine().getOut().print(cib);
       } else if (Files.isRegularFile(target)) {
+        PrivateFiles.restrict(target);
         DurableFiles.replaceContent(target, cib.getBytes(StandardCharsets.UTF_8));
       } else {
         DurableFiles.createPrivate(target, cib);

@@ -6,6 +6,7 @@ import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
+import dev.drover.format.PrivateFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -94,7 +95,7 @@ public final class DemoCluster implements AutoCloseable {
    */
   public void startCluster(String clusterFile) throws IOException, InputException {
     folder.writePrograms();
-    Files.writeString(folder.clusterFile(), DemoFolder.adaptClusterFile(clusterFile));
+    PrivateFiles.write(folder.clusterFile(), DemoFolder.adaptClusterFile(clusterFile));
     terminal.print("Starting " + String.join(", ", ALL_NODES) + " on 127.0.0.1 …");
     machines.stopAllOnExit(keepFolder);
     for (String node : ALL_NODES) {

@@ -218,15 +218,13 @@ public final class ClusterCommand extends CommandWithSubcommands {
       NodeInstaller.awaitLeader(
           SiteFileReader.read(folder.nodeFolder(NewClusterNodes.OPERATOR).resolve("site.yaml")));
       print(
-          "The cluster `%s` runs on %s.%nMove the directory `%s` to a machine outside the cluster, because it can issue certificates. The certificates of the nodes expire in %d days. Renew them there before that:%n  drover cluster renew --directory %s%n"
+          "The cluster `%s` runs on %s.%nMove the directory `%s` to a machine outside the cluster, because it can issue certificates.%n"
               .formatted(
                   clusterNodes.cluster(),
                   clusterNodes.nodes().stream()
                       .map(NewClusterNodes.NewNode::name)
                       .collect(Collectors.joining(", ")),
-                  folder.path(),
-                  days.get(),
-                  ShellCommand.quote(folder.path().toString())));
+                  folder.path()));
     }
 
     private void print(String text) {
@@ -267,13 +265,8 @@ public final class ClusterCommand extends CommandWithSubcommands {
         text.append("Start worker nodes as docs/worker-nodes.md describes.%n".formatted());
       }
       text.append(
-          "%nCommands then work on members and witnesses. Other machines need the directory `%s`.%n"
-              .formatted(NewClusterNodes.OPERATOR));
-      text.append(
-          "%nThe certificates expire in %d days. Renew them before that:%n".formatted(days));
-      text.append(
-          "  drover cluster renew --directory %s%n"
-              .formatted(ShellCommand.quote(folder.path().toString())));
+          "%nCommands then work on members and witnesses. Other machines need the directory `%s`, whose certificate expires in %d days.%n"
+              .formatted(NewClusterNodes.OPERATOR, days));
       return text.toString();
     }
   }

@@ -2,12 +2,14 @@ package dev.drover.cli.setup;
 
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.Seconds;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.client.CommandClient;
+import dev.drover.client.OperatorCertificate;
 import dev.drover.format.InputException;
 import dev.drover.protocol.OperatorRequest.CancelNodeChange;
 import dev.drover.protocol.OperatorRequest.ChangeNodes;
@@ -15,10 +17,12 @@ import dev.drover.setup.ClusterFolder;
 import dev.drover.setup.NodeFolders;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerIdentity;
+import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,7 +77,7 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
 
     NodeChangeClient open(SiteOption site, @Nullable Path folder)
         throws IOException, GeneralSecurityException, InputException {
-      return open(createClient(site, folder), foldersOf(folder));
+      return open(createClient(site, folder, spec), foldersOf(folder));
     }
   }
 
@@ -81,11 +85,18 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
     return new CommandSender(client, spec.commandLine().getOut(), spec.commandLine().getErr());
   }
 
-  private static CommandClient createClient(SiteOption site, @Nullable Path folder)
-      throws InputException {
+  private static CommandClient createClient(
+      SiteOption site, @Nullable Path folder, CommandSpec spec) throws InputException {
     return folder == null
         ? site.createClient()
-        : new CommandClient(new ClusterFolder(folder).readOperatorSite());
+        : createClient(new ClusterFolder(folder).readOperatorSite(), spec);
+  }
+
+  /** Creates a client for the operator in a cluster directory. */
+  static CommandClient createClient(SiteConfiguration operator, CommandSpec spec) {
+    OperatorCertificate.findWarning(operator, Instant.now())
+        .ifPresent(warning -> Diagnostics.warning(spec.commandLine().getErr(), warning));
+    return new CommandClient(operator);
   }
 
   private static @Nullable NodeFolders foldersOf(@Nullable Path folder) {
@@ -233,7 +244,7 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
     return run(
         folder,
         () -> {
-          CommandSender sender = senderOf(createClient(site, folder), spec);
+          CommandSender sender = senderOf(createClient(site, folder, spec), spec);
           try (var client = new NodeChangeClient(sender, foldersOf(folder), Duration.ZERO)) {
             client.print(
                 output.isJson()

@@ -114,19 +114,24 @@ final class ClusterRenewCommand implements Callable<Integer> {
   }
 
   private static String describe(ClusterFolder clusterFolder, RenewedFolder renewed) {
-    return "Renewed the certificate and key of `%s`, valid until %s.%nNext, copy all files except site.yaml and `*.old` from %s to the directory on the node. A running Drover loads them within seconds.%n"
+    return "Renewed the certificate and key of `%s`%s.%nNext, copy all files except site.yaml and `*.old` from %s to the directory on the node. A running Drover loads them within seconds.%n"
         .formatted(
             renewed.name(),
-            renewed.certificate().getNotAfter().toInstant(),
+            describeExpiry(clusterFolder, renewed),
             ShellCommand.quote(clusterFolder.nodeFolder(renewed.name()).toString()));
+  }
+
+  private static String describeExpiry(ClusterFolder clusterFolder, RenewedFolder renewed) {
+    return CertificateRenewal.isOperator(clusterFolder, renewed.name())
+        ? ", valid until " + renewed.certificate().getNotAfter().toInstant()
+        : "";
   }
 
   /** Returns the commands that copy the new files to all nodes. */
   private static String describe(ClusterFolder clusterFolder, List<RenewedFolder> all) {
     StringBuilder text = new StringBuilder();
     text.append(
-        "Renewed the certificates and keys of %d nodes and operators, valid until %s.%n"
-            .formatted(all.size(), all.get(0).certificate().getNotAfter().toInstant()));
+        "Renewed the certificates and keys of %d nodes and operators.%n".formatted(all.size()));
     text.append(
         "%nNext, copy them to the nodes. A running Drover loads them within seconds:%n"
             .formatted());
@@ -145,14 +150,18 @@ final class ClusterRenewCommand implements Callable<Integer> {
         }
       }
     }
-    List<String> operators =
+    List<RenewedFolder> operators =
         all.stream()
-            .map(RenewedFolder::name)
-            .filter(name -> CertificateRenewal.isOperator(clusterFolder, name))
+            .filter(each -> CertificateRenewal.isOperator(clusterFolder, each.name()))
             .toList();
     if (!operators.isEmpty()) {
       text.append("%nOperators on other machines need their new files, too:%n".formatted());
-      operators.forEach(name -> text.append("  %s%n".formatted(clusterFolder.nodeFolder(name))));
+      for (RenewedFolder each : operators) {
+        text.append(
+            "  %s%s%n"
+                .formatted(
+                    clusterFolder.nodeFolder(each.name()), describeExpiry(clusterFolder, each)));
+      }
       text.append("An operator who was removed stays removed.%n".formatted());
     }
     return text.toString();

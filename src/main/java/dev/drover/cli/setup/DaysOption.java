@@ -3,7 +3,7 @@ package dev.drover.cli.setup;
 import dev.drover.cli.common.UsageException;
 import picocli.CommandLine.Option;
 
-/** The {@code --days} option of commands that issue certificates. */
+/** The {@code --days} option of commands that issue the certificates of operators. */
 public final class DaysOption {
   private static final int MAX_DAYS = 3650;
 
@@ -12,7 +12,7 @@ public final class DaysOption {
       paramLabel = "DAYS",
       defaultValue = "730",
       description =
-          "How many days certificates are valid, from 1 to 3650 (default: ${DEFAULT-VALUE}).")
+          "How many days an operator's certificate is valid, from 1 to 3650 (default: ${DEFAULT-VALUE}). Those of nodes do not expire.")
   private int days;
 
   /**

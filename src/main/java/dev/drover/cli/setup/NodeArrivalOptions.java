@@ -1,8 +1,8 @@
 package dev.drover.cli.setup;
 
 import dev.drover.change.FailedCommandException;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.UsageException;
-import dev.drover.client.CommandClient;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
 import dev.drover.protocol.OperatorRequest.ChangeNodes;
@@ -15,13 +15,13 @@ import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options and the steps of the commands that add a node, alone or in place of another one. */
 public final class NodeArrivalOptions {
@@ -54,7 +54,11 @@ public final class NodeArrivalOptions {
   @Option(names = "--wait", description = "Wait until the node has joined, also without --install.")
   private boolean waits;
 
-  @Mixin private DaysOption days = new DaysOption();
+  @Option(names = "--days", paramLabel = "DAYS", hidden = true)
+  private @Nullable Integer days;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
 
   /**
    * Adds a node, or continues with that.
@@ -68,13 +72,18 @@ public final class NodeArrivalOptions {
       ClusterFolder folder,
       ClusterNodeCommand.ChangeFlags flags)
       throws IOException, InputException, GeneralSecurityException, InterruptedException {
-    Duration validFor = Duration.ofDays(days.get());
+    if (days != null) {
+      Diagnostics.warning(
+          spec.commandLine().getErr(),
+          "`--days` has no effect, because the certificate of a node does not expire");
+    }
     SiteConfiguration operator = folder.readOperatorSite();
     // Mistakes must show before the cluster changes.
     parse(operator.cluster(), text, null, operator.nodeList());
     folder.readAuthority();
     NodeFolders folders = new NodeFolders(folder);
-    try (NodeChangeClient client = flags.open(new CommandClient(operator), folders)) {
+    try (NodeChangeClient client =
+        flags.open(ClusterNodeCommand.createClient(operator, spec), folders)) {
       NodeList before = client.nodes();
       NewClusterNodes parsed = parse(operator.cluster(), text, replaced, before);
       NewClusterNodes.NewNode node = parsed.nodes().get(0);
@@ -104,7 +113,7 @@ public final class NodeArrivalOptions {
       }
       boolean isAwaited = client.nodes().isIn(NodeList.Phase.AWAITED, name);
       if (isAwaited) {
-        folders.create(node, client.nodes(), template, validFor);
+        folders.create(node, client.nodes(), template);
       }
       if (node.role() != PeerRole.WITNESS) {
         client.configure(name);

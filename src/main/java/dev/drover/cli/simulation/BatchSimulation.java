@@ -3,6 +3,7 @@ package dev.drover.cli.simulation;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.format.InputException;
+import dev.drover.format.PrivateFiles;
 import dev.drover.format.UniqueName;
 import dev.drover.format.report.transition.GraphvizReport;
 import dev.drover.format.report.transition.ScoreReport;
@@ -20,7 +21,7 @@ import me.tongfei.progressbar.ProgressBarStyle;
 
 /**
  * Simulates many files, and writes each result to files of its own. A file that fails does not stop
- * the others.
+ * the others. The files are private, because reports and errors can quote parameters.
  */
 final class BatchSimulation {
   private final SimulationRunner runner;
@@ -45,7 +46,7 @@ final class BatchSimulation {
           Files.deleteIfExists(outputFile(file, ".error"));
         } catch (InputException | IOException | RuntimeException | StackOverflowError failure) {
           failed++;
-          Files.writeString(outputFile(file, ".error"), describe(failure));
+          PrivateFiles.write(outputFile(file, ".error"), describe(failure));
         }
         if (progress != null) {
           progress.step();
@@ -70,12 +71,12 @@ final class BatchSimulation {
 
   private boolean simulateIntoFiles(Path file) throws IOException, InputException {
     SimulationRunner.Result result = runner.simulate(file);
-    Files.writeString(outputFile(file, runner.reportExtension()), result.text());
+    PrivateFiles.write(outputFile(file, runner.reportExtension()), result.text());
     writeUnlessEmpty(outputFile(file, ".warnings"), result.warnings());
     if (result.simulatedDecision() != null) {
-      Files.writeString(
+      PrivateFiles.write(
           outputFile(file, ".dot"), GraphvizReport.of(result.simulatedDecision().decision()));
-      Files.writeString(
+      PrivateFiles.write(
           outputFile(file, ".scores"),
           ScoreReport.of(result.simulatedDecision().decision().scores()));
     }
@@ -91,7 +92,7 @@ final class BatchSimulation {
     if (lines.isEmpty()) {
       Files.deleteIfExists(file);
     } else {
-      Files.write(file, lines);
+      PrivateFiles.write(file, String.join("\n", lines) + "\n");
     }
   }
 

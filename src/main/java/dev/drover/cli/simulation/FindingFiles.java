@@ -2,6 +2,7 @@ package dev.drover.cli.simulation;
 
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.format.InputException;
+import dev.drover.format.PrivateFiles;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.cib.CibWriter;
 import dev.drover.simulator.exploration.Exploration;
@@ -138,9 +139,12 @@ final class FindingFiles {
     for (int number = 1; number <= MAX_NUMBER; number++) {
       String name = fileName(words) + (number == 1 ? "" : "-" + number);
       Path file = folder.resolve(name + extension);
-      byte[] content = textByName.apply(name).getBytes(StandardCharsets.UTF_8);
+      String text = textByName.apply(name);
+      byte[] content = text.getBytes(StandardCharsets.UTF_8);
       if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-        return Files.write(file, content, StandardOpenOption.CREATE_NEW);
+        // A scenario can contain the whole configuration.
+        PrivateFiles.write(file, text);
+        return file;
       }
       if (Files.isRegularFile(file)
           && Files.size(file) == content.length

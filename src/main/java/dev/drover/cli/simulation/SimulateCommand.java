@@ -13,6 +13,7 @@ import dev.drover.cli.watch.WatchOption;
 import dev.drover.cli.watch.Watchable;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
+import dev.drover.format.PrivateFiles;
 import dev.drover.format.cib.CibWriter;
 import dev.drover.format.report.transition.GraphvizReport;
 import dev.drover.format.report.transition.TransitionGraphXml;
@@ -514,10 +515,10 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
         Files.writeString(dotFile, GraphvizReport.of(simulatedDecision.decision()));
       }
       if (graphFile != null) {
-        Files.writeString(graphFile, TransitionGraphXml.of(simulatedDecision.decision()));
+        PrivateFiles.write(graphFile, TransitionGraphXml.of(simulatedDecision.decision()));
       }
       if (stateFile != null) {
-        try (Writer writer = Files.newBufferedWriter(stateFile)) {
+        try (Writer writer = PrivateFiles.open(stateFile)) {
           CibWriter.write(
               addDigests.apply(
                   simulatedDecision.preview() == null

@@ -4,6 +4,7 @@ import dev.drover.cli.common.ResponsePrinter;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.client.CommandClient;
 import dev.drover.client.LocalRoute;
+import dev.drover.client.OperatorCertificate;
 import dev.drover.format.InputException;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.Encoded;
@@ -51,35 +52,36 @@ public final class MinimalStatusClient {
 
   /** Prints the status, and returns the exit code. */
   public int run(PrintWriter out, PrintWriter err) throws IOException, InputException {
-    return new StatusPrinter(request, new ResponsePrinter(out, err)).print(ask());
+    return new StatusPrinter(request, new ResponsePrinter(out, err)).print(ask(err));
   }
 
-  private CommandResponse ask() throws IOException, InputException {
+  private CommandResponse ask(PrintWriter err) throws IOException, InputException {
     if (routeFile == null) {
-      return site.createClient().send(request);
+      return site.createClient(err).send(request);
     }
     RememberedRoute remembered = RememberedRoute.read(routeFile, site.file());
     if (remembered == null) {
-      return askBySiteFiles(routeFile);
+      return askBySiteFiles(routeFile, err);
     }
     EncodedResponse local = send(remembered.route());
     if (local != null && remembered.data().equals(local.data())) {
       return local.withoutData();
     }
     return complete(
-        site.createClient(), local, remembered.sources(), remembered.contents(), routeFile);
+        site.createClient(err), local, remembered.sources(), remembered.contents(), routeFile);
   }
 
-  private CommandResponse askBySiteFiles(Path file) throws IOException, InputException {
+  private CommandResponse askBySiteFiles(Path file, PrintWriter err)
+      throws IOException, InputException {
     List<String> sources =
         site.clientFiles().stream().map(source -> source.toAbsolutePath().toString()).toList();
     String contents;
     try {
       contents = FileContents.describe(sources);
     } catch (IOException notComparable) {
-      return site.createClient().send(request);
+      return site.createClient(err).send(request);
     }
-    CommandClient client = site.createClient();
+    CommandClient client = site.createClient(err);
     LocalRoute route = client.localRoute();
     return complete(client, route == null ? null : send(route), sources, contents, file);
   }
@@ -104,6 +106,8 @@ public final class MinimalStatusClient {
     String data = local == null ? null : local.data();
     if (route != null
         && data != null
+        // The short path reads no certificate, so it could not warn of an expiry.
+        && !OperatorCertificate.expires(client.site())
         && !response.result().isUnknownCommand()
         && !client.hasLaterNodes(response)) {
       new RememberedRoute(sources, contents, route, data).tryToWrite(file);

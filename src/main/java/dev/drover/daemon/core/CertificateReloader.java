@@ -41,9 +41,7 @@ public final class CertificateReloader {
     try {
       if (credentials.reloadIfChanged(clock.instant())) {
         lastProblem = "";
-        daemonLogger.log(
-            "loaded the renewed certificate, valid until "
-                + credentials.certificate().getNotAfter().toInstant());
+        daemonLogger.log("loaded the renewed certificate");
       }
     } catch (IOException e) {
       logOnce("ignoring the changed certificate files: " + e.getMessage());

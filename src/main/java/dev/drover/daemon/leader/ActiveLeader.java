@@ -49,6 +49,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -70,6 +71,7 @@ public final class ActiveLeader
    * @param reachableNodes the reachable nodes that can run resources
    * @param fencingMembers the reachable members, which can fence others
    * @param lossConfirmation decides whether an unreachable node is lost for the majority as well
+   * @param mayBlameOthers whether this member's own disk, which other nodes may share, is steady
    * @param heartbeatTimeout how long heartbeats may be missing before a node is unreachable
    * @param reportTimeout how long a node may take to report after this member was cut off
    * @param bootTimeout how long a node may take to report if it may be booting
@@ -87,6 +89,7 @@ public final class ActiveLeader
       Supplier<Set<String>> fencingMembers,
       NodeLossConfirmation lossConfirmation,
       NetworkCheck networkCheck,
+      BooleanSupplier mayBlameOthers,
       Duration heartbeatTimeout,
       Duration reportTimeout,
       Duration bootTimeout,

@@ -402,6 +402,7 @@ public final class LeadershipManager implements PausableLeadership {
     private final ReachableNodes reachableNodes;
     private final NodeLossConfirmation lossConfirmation;
     private final NetworkCheck networkCheck;
+    private final BooleanSupplier mayBlameOthers;
     private final LeaseClock leaseClock;
     private final FencingService fencingService;
 
@@ -411,6 +412,7 @@ public final class LeadershipManager implements PausableLeadership {
         Messaging messaging,
         Membership membership,
         NetworkCheck networkCheck,
+        BooleanSupplier mayBlameOthers,
         LeaseClock leaseClock,
         FencingService fencingService) {
       this.context = context;
@@ -419,6 +421,7 @@ public final class LeadershipManager implements PausableLeadership {
       this.reachableNodes = membership.reachableNodes();
       this.lossConfirmation = membership.lossConfirmation();
       this.networkCheck = networkCheck;
+      this.mayBlameOthers = mayBlameOthers;
       this.leaseClock = leaseClock;
       this.fencingService = fencingService;
     }
@@ -447,6 +450,7 @@ public final class LeadershipManager implements PausableLeadership {
               reachableNodes::members,
               lossConfirmation,
               networkCheck,
+              mayBlameOthers,
               context.site().heartbeat().timeout(),
               reportTimeout(),
               lossConfirmation.bootTimeout(),

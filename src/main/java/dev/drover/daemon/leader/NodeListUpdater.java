@@ -269,7 +269,7 @@ public final class NodeListUpdater {
     }
   }
 
-  /** Explains why the cluster would lose its quorum without a node; empty if it would not. */
+  /** Explains why the cluster could lose its quorum without a node; empty if it could not. */
   public Optional<String> findQuorumProblem(ActiveLeader leader, String node) {
     RaftReplica replica = log.replica();
     if (replica == null || !replica.hasVote(node)) {
@@ -294,10 +294,21 @@ public final class NodeListUpdater {
                 && workingVotes.contains(node));
     int needed = (others.size() + (votesToTheEnd ? 0 : 1)) / 2 + 1;
     return present.size() >= needed
-        ? Optional.empty()
+        ? findMissingVote(replica)
         : Optional.of(
             "the cluster would lose its quorum without %s: it needs %d other votes, and has %d%s"
                 .formatted(node, needed, present.size(), missing));
+  }
+
+  /**
+   * Finds a listed member that has no vote. The log does not count it, so the removal of another
+   * vote would leave fewer than the list suggests, and a crash meanwhile could leave no leader.
+   */
+  private Optional<String> findMissingVote(RaftReplica replica) {
+    return context.site().memberNames().stream()
+        .filter(member -> !replica.hasVote(member))
+        .findFirst()
+        .map(member -> member + " has no vote, so no other vote may be removed");
   }
 
   /** Returns whether a node is this one, or has a link to it. */

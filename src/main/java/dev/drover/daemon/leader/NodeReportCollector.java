@@ -1,5 +1,6 @@
 package dev.drover.daemon.leader;
 
+import dev.drover.daemon.execution.FencingService;
 import dev.drover.model.SessionState;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.status.ClusterState;
@@ -7,7 +8,9 @@ import dev.drover.model.status.NodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -45,8 +48,10 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
   private final Leader leader;
   private final ReportDeadlines deadlines;
 
-  /** The nodes that were reachable at their deadline, and have not reported since. */
-  private final Set<String> overdueNodes = new TreeSet<>();
+  /**
+   * The nodes that were reachable at their deadline and have not reported since, with that time.
+   */
+  private final Map<String, Instant> overdueNodes = new TreeMap<>();
 
   /** The nodes that are declared lost when the running check of the network ends. */
   private final Set<String> nodesBeingGivenUp = new TreeSet<>();
@@ -154,7 +159,7 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
 
   /** Returns the reachable nodes without whose reports the leader decides. */
   List<String> nodesWithoutReport() {
-    return overdueNodes.stream().filter(this::isReachable).toList();
+    return overdueNodes.keySet().stream().filter(this::isReachable).toList();
   }
 
   /**
@@ -169,7 +174,7 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
   }
 
   private void scheduleCheck() {
-    if (!isCheckScheduled && !isClosed && !isComplete()) {
+    if (!isCheckScheduled && !isClosed && !(isComplete() && overdueNodes.isEmpty())) {
       isCheckScheduled = true;
       leader.scheduleTimeout(dependencies.heartbeatTimeout(), now -> check());
     }
@@ -182,15 +187,36 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
     }
     ReportDeadlines.Outcome outcome = deadlines.check(now());
     outcome.lost().forEach(this::giveUp);
-    overdueNodes.addAll(outcome.withoutReport());
+    outcome.withoutReport().forEach(node -> overdueNodes.putIfAbsent(node, now()));
     if (!outcome.withoutReport().isEmpty()) {
       dependencies
           .daemonLogger()
           .warn("deciding without a report of " + String.join(", ", outcome.withoutReport()));
     }
     deadlines.awaitedNodes().stream().filter(this::isReachable).forEach(leader::announceLeadership);
+    nodesWithoutReport().forEach(this::checkOverdueNode);
     scheduleCheck();
     leader.handleQueuedEvents();
+  }
+
+  /**
+   * Asks an overdue node again, and finally declares it lost. It gets no operation that could
+   * expire, so its services would otherwise never be recovered. Without fencing, that would start
+   * them a second time.
+   */
+  private void checkOverdueNode(String node) {
+    leader.announceLeadership(node);
+    if (!dependencies.mayBlameOthers().getAsBoolean()) {
+      overdueNodes.put(node, now());
+    }
+    Instant limit = overdueNodes.getOrDefault(node, now()).plus(OperationDeadlines.MAX_SILENCE);
+    if (now().isAfter(limit)
+        && isOnline(node)
+        && FencingService.isEnabled(
+            leader.state().configuration(), dependencies.clock().instant())) {
+      dependencies.daemonLogger().warn(node + " counts as lost: its daemon does not report");
+      leader.declareLost(node);
+    }
   }
 
   private Instant now() {

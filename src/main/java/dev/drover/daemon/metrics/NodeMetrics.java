@@ -70,10 +70,6 @@ final class NodeMetrics {
         "1 if this node knows the leader of the cluster",
         () -> health.filter(known -> known.leader() != null).isPresent() ? 1 : 0);
     gauge(
-        "drover_certificate_end_timestamp_seconds",
-        "When the certificate of this node expires",
-        () -> seconds(condition.get().certificateEnd()));
-    gauge(
         "drover_data_free_bytes",
         "The free space for the data of this node",
         () -> condition.get().freeBytes());

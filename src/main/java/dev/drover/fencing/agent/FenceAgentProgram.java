@@ -10,9 +10,9 @@ import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
 import dev.drover.model.config.Secrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -94,13 +94,21 @@ public final class FenceAgentProgram implements FenceAgent {
       return notStarted(
           "`%s` is not installed: searched in `%s`".formatted(call.agent(), searchedFolders));
     }
+    Path agent = files.get(0);
+    AgentInput input = AgentInput.of(agent, call.parameters());
+    Map<String, String> environment = new HashMap<>(ENVIRONMENT);
+    environment.putAll(input.environment());
     Program program =
         new Program(
-            List.of(files.get(0).toString()), ENVIRONMENT, formatInput(call), call.timeout());
+            List.of(agent.toString()), environment, formatInput(call, input), call.timeout());
     CompletableFuture<FenceAgentResult> result = new CompletableFuture<>();
     ProgramRunner.RunningProgram running =
         programRunner.start(
-            program, programResult -> result.complete(toResult(call, programResult)));
+            program,
+            programResult -> {
+              input.cleanUp();
+              result.complete(toResult(call, programResult));
+            });
     var unused =
         result.whenComplete(
             (ended, failure) -> {
@@ -116,9 +124,10 @@ public final class FenceAgentProgram implements FenceAgent {
   }
 
   /** Returns the lines for a call without a {@link #findProblem problem}. */
-  private static String formatInput(FenceAgentCall call) {
+  private static String formatInput(FenceAgentCall call, AgentInput input) {
     StringBuilder lines = new StringBuilder("action=").append(call.actionName()).append('\n');
-    new TreeMap<>(call.parameters())
+    input
+        .parameters()
         .forEach((name, value) -> lines.append(name).append('=').append(value).append('\n'));
     return lines.toString();
   }

@@ -267,9 +267,7 @@ public enum RemedyKind {
   SHOW_FREE_SPACE("", "ssh %1$s df -h %2$s"),
   SHOW_MOUNT("", "ssh %1$s findmnt -o +AVAIL -T %2$s"),
   READ_KERNEL_LOG("", "ssh %1$s dmesg"),
-  SHOW_DISK_LOAD("", "ssh %1$s vmstat -d 1 5"),
-  RENEW_CERTIFICATE("", "drover cluster renew --node %1$s --directory DIR"),
-  RENEW_CERTIFICATES("", "drover cluster renew --directory DIR");
+  SHOW_DISK_LOAD("", "ssh %1$s vmstat -d 1 5");
 
   private final String advice;
   private final String command;

@@ -149,6 +149,13 @@ public record NodeList(
     return since != null && (certificateTime.toEpochMilli() < since || roleOf(node) == null);
   }
 
+  /** Returns whether a peer is the operator of a listed member or witness. */
+  public boolean hasOperator(PeerIdentity peer) {
+    return peer.role() == PeerRole.OPERATOR
+        && members.stream()
+            .anyMatch(member -> peer.name().equals(NODE_OPERATOR_PREFIX + member.name()));
+  }
+
   /** Returns whether the change in progress adds or removes a node. */
   public boolean isChanging(String name) {
     return change != null && change.node.equals(name);

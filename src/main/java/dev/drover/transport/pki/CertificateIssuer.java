@@ -81,8 +81,8 @@ public final class CertificateIssuer {
    *
    * @param authority authority of the peer's cluster
    * @param addresses DNS names and IP addresses at which the peer listens; may be empty
-   * @param validFor more than zero, and not longer than the authority is valid
-   * @throws IllegalArgumentException if the authority belongs to another cluster or expires earlier
+   * @param validFor more than zero; may outlast the authority, whose expiry has no effect
+   * @throws IllegalArgumentException if the authority belongs to another cluster
    * @throws GeneralSecurityException if this JDK does not support EC P-256
    */
   public Credential issue(
@@ -104,14 +104,6 @@ public final class CertificateIssuer {
           "`" + peer.uri() + "`: expected the authority of this cluster, found " + authority);
     }
     Date notAfter = notAfter(validFor);
-    if (notAfter.after(authority.certificate().getNotAfter())) {
-      throw new IllegalArgumentException(
-          "`%s`: valid until %s, but the authority expires %s"
-              .formatted(
-                  peer.uri(),
-                  notAfter.toInstant(),
-                  authority.certificate().getNotAfter().toInstant()));
-    }
     List<GeneralName> names = new ArrayList<>();
     names.add(toUriName(peer.uri()));
     addresses.stream().map(CertificateExtensions::toGeneralName).forEach(names::add);

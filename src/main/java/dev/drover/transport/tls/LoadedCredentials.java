@@ -11,10 +11,7 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.Date;
 import java.util.List;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * A certificate, its key and the trusted authority, which were loaded together.
@@ -26,7 +23,7 @@ record LoadedCredentials(
     SiteConfiguration.TlsFiles files,
     X509Certificate certificate,
     KeyStore keyStore,
-    X509ExtendedTrustManager trustManager) {
+    TrustedAuthorities authorities) {
   static final KeyStore.PasswordProtection NO_PASSWORD =
       new KeyStore.PasswordProtection(new char[0]);
 
@@ -44,22 +41,10 @@ record LoadedCredentials(
           new KeyStore.PrivateKeyEntry(key, chain.toArray(X509Certificate[]::new)),
           NO_PASSWORD);
       return new LoadedCredentials(
-          contents, files, chain.get(0), keyStore, createTrustManager(authorities));
+          contents, files, chain.get(0), keyStore, new TrustedAuthorities(authorities));
     } catch (GeneralSecurityException e) {
       throw new IOException(e.getMessage(), e);
     }
-  }
-
-  private static X509ExtendedTrustManager createTrustManager(List<X509Certificate> authorities)
-      throws GeneralSecurityException, IOException {
-    KeyStore trustStore = createEmptyStore();
-    for (int i = 0; i < authorities.size(); i++) {
-      trustStore.setCertificateEntry("authority-" + i, authorities.get(i));
-    }
-    TrustManagerFactory factory =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    factory.init(trustStore);
-    return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
   }
 
   /**
@@ -75,19 +60,31 @@ record LoadedCredentials(
   /**
    * Checks that these credentials may replace the previous ones.
    *
-   * @throws IOException if they belong to another node or are not valid now; the message is for
-   *     people
+   * @throws IOException if they belong to another node or authority; the message is for people
    */
-  void checkReplacementOf(LoadedCredentials previous, Instant now) throws IOException {
+  void checkReplacementOf(LoadedCredentials previous) throws IOException {
     checkIdentity(previous.identity());
     try {
-      certificate.checkValidity(Date.from(now));
-      trustManager.checkClientTrusted(
-          new X509Certificate[] {certificate}, certificate.getPublicKey().getAlgorithm());
+      authorities
+          .atCreationOf(certificate)
+          .checkClientTrusted(
+              new X509Certificate[] {certificate}, certificate.getPublicKey().getAlgorithm());
     } catch (CertificateException e) {
       throw new IOException(
-          "`%s` is not valid for the authority `%s`: %s%nhint: check whether it has expired, or was issued by another authority"
+          "`%s` is not valid for the authority `%s`: %s%nhint: check whether it was issued by another authority"
               .formatted(files.certificate(), files.authority(), e.getMessage()),
+          e);
+    }
+  }
+
+  /** Checks that the certificate has become valid. */
+  void checkBegun(Instant now) throws IOException {
+    try {
+      CertificatePeriod.of(certificate).checkBegun("`" + files.certificate() + "`", now);
+    } catch (CertificateException e) {
+      throw new IOException(
+          e.getMessage()
+              + "\nhint: compare this clock with that of the machine that issued the certificate; it is loaded as soon as it is valid",
           e);
     }
   }

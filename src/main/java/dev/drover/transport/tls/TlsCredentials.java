@@ -1,25 +1,21 @@
 package dev.drover.transport.tls;
 
-import dev.drover.transport.peer.PeerIdentity;
+import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.tls.LoadedCredentials.TlsFileContents;
 import java.io.IOException;
-import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
-import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.KeyStoreBuilderParameters;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's certificate, key and trusted authority, which can be reloaded while in use. New TLS
@@ -36,14 +32,14 @@ public final class TlsCredentials {
   /** Certificates are valid from this long before their creation, because a clock may be behind. */
   public static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
-  /** The type of an alternative name that is a host name (RFC 5280). */
-  private static final Integer DNS_NAME = 2;
-
   private final SiteConfiguration.TlsFiles files;
   private final X509ExtendedKeyManager keyManager;
-  private final ReloadableTrustManager trustManager;
+  private final ClusterTrustManager trustManager;
   private TlsFileContents lastReadContents;
   private volatile LoadedCredentials current;
+
+  /** The credentials in the files, while they wait to become valid. */
+  private @Nullable LoadedCredentials renewal;
 
   private TlsCredentials(SiteConfiguration.TlsFiles files, TlsFileContents contents)
       throws IOException {
@@ -51,7 +47,7 @@ public final class TlsCredentials {
     this.lastReadContents = contents;
     this.current = LoadedCredentials.parse(files, contents);
     this.keyManager = createKeyManager(new CurrentKeyStore());
-    this.trustManager = new ReloadableTrustManager(current.trustManager());
+    this.trustManager = new ClusterTrustManager(current.authorities());
   }
 
   /**
@@ -78,33 +74,46 @@ public final class TlsCredentials {
 
   /**
    * Reloads the files if they have changed. New ones are used only if they are complete, belong to
-   * the same node, come from the authority, and are valid now.
+   * the same node, come from the authority, and have become valid.
    *
    * @return whether new credentials are used from now on
    * @throws IOException if the files have changed since the last call and are not used; the message
-   *     is for people
+   *     is for people. A certificate that is not valid yet is used by a later call.
    */
   public synchronized boolean reloadIfChanged(Instant now) throws IOException {
     TlsFileContents contents = TlsFileContents.read(files);
     if (contents.hasSameBytes(lastReadContents)) {
-      return false;
+      return useRenewal(now);
     }
     lastReadContents = contents;
+    renewal = null;
     if (contents.hasSameBytes(current.contents())) {
       return false;
     }
     LoadedCredentials next = LoadedCredentials.parse(files, contents);
-    next.checkReplacementOf(current, now);
-    trustManager.replace(next.trustManager());
+    next.checkReplacementOf(current);
+    renewal = next;
+    next.checkBegun(now);
+    return useRenewal(now);
+  }
+
+  private boolean useRenewal(Instant now) {
+    LoadedCredentials next = renewal;
+    if (next == null || !CertificatePeriod.of(next.certificate()).hasBegun(now)) {
+      return false;
+    }
+    trustManager.replace(next.authorities());
     current = next;
+    renewal = null;
     return true;
   }
 
   /**
-   * Fails all later handshakes with removed nodes, which it knows by identity and creation time.
+   * Fails all later handshakes with removed nodes, and accepts the operators of listed nodes after
+   * their certificates have expired.
    */
-  public void rejectRevoked(BiPredicate<PeerIdentity, Instant> isRevoked) {
-    trustManager.isRevoked = isRevoked;
+  public void follow(Supplier<NodeList> nodes) {
+    trustManager.follow(nodes);
   }
 
   /**
@@ -158,105 +167,6 @@ public final class TlsCredentials {
     @Override
     public KeyStore.ProtectionParameter getProtectionParameter(String alias) {
       return LoadedCredentials.NO_PASSWORD;
-    }
-  }
-
-  /** Checks certificates against the newest trusted authority. */
-  private static final class ReloadableTrustManager extends X509ExtendedTrustManager {
-    private volatile X509ExtendedTrustManager current;
-    private volatile BiPredicate<PeerIdentity, Instant> isRevoked = (peer, time) -> false;
-
-    ReloadableTrustManager(X509ExtendedTrustManager initial) {
-      current = initial;
-    }
-
-    /** Operators get an answer that explains their revocation instead. */
-    private void checkNotRevoked(X509Certificate certificate) throws CertificateException {
-      PeerIdentity peer;
-      try {
-        peer = PeerIdentity.of(certificate);
-      } catch (CertificateParsingException e) {
-        return; // rejected with its own reason after the handshake
-      }
-      if (!peer.role().isOperator() && isRevoked.test(peer, creationTime(certificate))) {
-        throw new CertificateException(
-            "the certificate of `%s` belongs to a node that was removed".formatted(peer.uri()));
-      }
-    }
-
-    void replace(X509ExtendedTrustManager next) {
-      current = next;
-    }
-
-    @Override
-    public void checkClientTrusted(
-        X509Certificate[] chain, String authenticationType, Socket socket)
-        throws CertificateException {
-      current.checkClientTrusted(chain, authenticationType, socket);
-      checkNotRevoked(chain[0]);
-    }
-
-    @Override
-    public void checkServerTrusted(
-        X509Certificate[] chain, String authenticationType, Socket socket)
-        throws CertificateException {
-      current.checkServerTrusted(chain, authenticationType, socket);
-      checkNotRevoked(chain[0]);
-    }
-
-    @Override
-    public void checkClientTrusted(
-        X509Certificate[] chain, String authenticationType, SSLEngine engine)
-        throws CertificateException {
-      current.checkClientTrusted(chain, authenticationType, engine);
-      checkNotRevoked(chain[0]);
-    }
-
-    @Override
-    public void checkServerTrusted(
-        X509Certificate[] chain, String authenticationType, SSLEngine engine)
-        throws CertificateException {
-      String host = String.valueOf(engine.getPeerHost());
-      if (host.contains("_")) {
-        // The JDK rejects every such name. gRPC cannot parse it, and leaves the port attached.
-        current.checkServerTrusted(chain, authenticationType);
-        checkHostName(chain[0], host.split(":", 2)[0]);
-      } else {
-        current.checkServerTrusted(chain, authenticationType, engine);
-      }
-      checkNotRevoked(chain[0]);
-    }
-
-    private static void checkHostName(X509Certificate certificate, String host)
-        throws CertificateException {
-      Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-      if (names == null
-          || names.stream()
-              .noneMatch(
-                  name ->
-                      name.get(0).equals(DNS_NAME)
-                          && host.equalsIgnoreCase((String) name.get(1)))) {
-        throw new CertificateException("the certificate is not valid for `" + host + "`");
-      }
-    }
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String authenticationType)
-        throws CertificateException {
-      current.checkClientTrusted(chain, authenticationType);
-      checkNotRevoked(chain[0]);
-    }
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String authenticationType)
-        throws CertificateException {
-      current.checkServerTrusted(chain, authenticationType);
-      checkNotRevoked(chain[0]);
-    }
-
-    @Override
-    public X509Certificate[] getAcceptedIssuers() {
-      return current.getAcceptedIssuers();
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.cli.archive;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,16 +14,19 @@ import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.SiteFileReader;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -31,6 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests roles, backups and reports in a running cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -327,6 +333,25 @@ class LiveOperatorCommandsTest {
   /** The built-in rules, which a report contains, name the prefix {@code secret-file:}. */
   private static boolean hasSecret(String text) {
     return text.replace("secret-file", "").contains("secret-");
+  }
+
+  /** Searches the bytes of the archive, so that neither a name nor a skipped entry can hide one. */
+  @ParameterizedTest
+  @ValueSource(strings = {"ann", "otto", "rita"})
+  @Order(4)
+  void wholeReportOfEachRoleIsMaskedAndPrivate(String operator) throws Exception {
+    assertRun(0, "", "ann", "attribute set --transient a api_token secret-of-" + operator);
+    Path report = path("whole-" + operator + ".tar.gz");
+    assertRun(0, "Saved", operator, "cluster report " + report);
+
+    String archive;
+    try (InputStream in = new GZIPInputStream(Files.newInputStream(report))) {
+      archive = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+    assertThat(archive).contains("api_token", "fence_ring", "/recordings/", "***");
+    assertThat(archive.lines().filter(LiveOperatorCommandsTest::hasSecret)).isEmpty();
+    assertThat(archive).doesNotContain("PRIVATE KEY");
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(report)));
   }
 
   /** Puts a secret into each place that can hold one, and searches the report for it. */

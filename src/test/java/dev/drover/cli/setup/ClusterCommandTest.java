@@ -226,10 +226,7 @@ class ClusterCommandTest extends ClusterCommandTestBase {
           systemctl enable --now drover
         Start worker nodes as docs/worker-nodes.md describes.
 
-        Commands then work on members and witnesses. Other machines need the directory `operator`.
-
-        The certificates expire in 30 days. Renew them before that:
-          drover cluster renew --directory DIR
+        Commands then work on members and witnesses. Other machines need the directory `operator`, whose certificate expires in 30 days.
         """,
         out.toString().replace(shop.toString(), "DIR"));
   }

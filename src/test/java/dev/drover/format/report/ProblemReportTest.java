@@ -18,8 +18,8 @@ class ProblemReportTest {
     assertEquals(
         """
         2 problems:
-          * The certificate of pcmk1 expires in 12 days: from then on, no other node
-            accepts its connections.
+          * pcmk1 has only 120 MB left for its data: it cannot store the cluster
+            configuration when the disk is full.
             $ %s
           * pcmk2 is being fenced.
         """
@@ -27,9 +27,9 @@ class ProblemReportTest {
         ProblemReport.of(
             List.of(
                 ClusterProblem.warning(
-                    ProblemId.CERTIFICATE_EXPIRING,
+                    ProblemId.DISK_SPACE_LOW,
                     "pcmk1",
-                    "The certificate of pcmk1 expires in 12 days: from then on, no other node accepts its connections",
+                    "pcmk1 has only 120 MB left for its data: it cannot store the cluster configuration when the disk is full",
                     RemedyKind.RUN_COMMAND.of(command)),
                 ClusterProblem.error(
                     ProblemId.FENCING_PENDING, "pcmk2", "pcmk2 is being fenced", Remedy.NONE))));

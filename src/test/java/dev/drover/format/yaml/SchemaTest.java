@@ -124,6 +124,37 @@ class SchemaTest {
     assertEquals(List.of(), readerProblems(text, Path.of("")));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "-inf",
+        "inf",
+        "+Inf",
+        "-Infinity",
+        "+INFINITY",
+        "RED",
+        "Yellow",
+        "green",
+        "1.5",
+        "'-1.5'",
+        "'+7'",
+        "' 7 '",
+        "10000000000",
+        "'-10000000000'",
+        "-red",
+        "infinit",
+        "'.5'",
+        "high",
+        "''"
+      })
+  void readerAndSchemaAgreeOnScores(String score) throws IOException {
+    String text =
+        "nodes: [a]\n"
+            + WEB.formatted("")
+            + "constraints: [{locate: web, on: a, score: %s}]".formatted(score);
+    assertEquals(readerProblems(text, Path.of("")).isEmpty(), schemaErrors(text).isEmpty());
+  }
+
   static List<String> invalidFiles() {
     return List.of(
         "nodes: []",

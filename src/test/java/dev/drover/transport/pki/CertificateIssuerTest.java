@@ -120,7 +120,6 @@ class CertificateIssuerTest {
     Credential shop = issuer.createAuthority("shop", Duration.ofDays(10));
     Credential bank = issuer.createAuthority("bank", Duration.ofDays(10));
     assertRejected(() -> issuer.issue(bank, ALICE, List.of(), Duration.ofDays(1)));
-    assertRejected(() -> issuer.issue(shop, ALICE, List.of(), Duration.ofDays(11)));
     assertRejected(() -> issuer.issue(shop, ALICE, List.of(), Duration.ZERO));
     assertRejected(() -> issuer.issue(shop, ALICE, List.of("a b"), Duration.ofDays(1)));
     assertRejected(() -> issuer.createAuthority("a/b", Duration.ofDays(1)));

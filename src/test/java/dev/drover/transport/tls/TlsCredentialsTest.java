@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.transport.peer.Address;
+import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -27,7 +29,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedTrustManager;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +108,57 @@ class TlsCredentialsTest {
             SSLContext.getDefault().createSSLEngine(host, 7800));
   }
 
+  private static X509Certificate[] issueExpired(
+      Credential issuingAuthority, PeerRole role, String name) throws Exception {
+    Clock past = Clock.offset(Clock.systemUTC(), Duration.ofDays(-10));
+    PeerIdentity peer = new PeerIdentity("shop", role, name);
+    return new X509Certificate[] {
+      new CertificateIssuer(past, new SecureRandom())
+          .issue(issuingAuthority, peer, List.of("bob_hb"), Duration.ofDays(1))
+          .certificate()
+    };
+  }
+
+  @Test
+  void waivesOnlyTheExpiryOfANode() throws Exception {
+    Address address = new Address("bob_hb", 7800);
+    NodeList listed =
+        new NodeList(
+            1,
+            List.of(new SiteConfiguration.Member("bob", List.of(address), address, false)),
+            List.of(),
+            Map.of(),
+            null);
+    X509ExtendedTrustManager trust = credentials.trustManager();
+    X509Certificate[] node = issueExpired(authority, PeerRole.MEMBER, "bob");
+    X509Certificate[] operator = issueExpired(authority, PeerRole.OPERATOR, "operator-bob");
+    credentials.follow(() -> listed);
+    trust.checkClientTrusted(node, "EC");
+    trust.checkClientTrusted(operator, "EC");
+
+    Credential foreign = issuer.createAuthority("shop", Duration.ofDays(2));
+    for (X509Certificate[] chain :
+        List.of(
+            issueExpired(foreign, PeerRole.MEMBER, "bob"),
+            issueExpired(authority, PeerRole.OPERATOR, "bob"),
+            issueExpired(authority, PeerRole.READER, "operator-bob"))) {
+      assertThrows(CertificateException.class, () -> trust.checkClientTrusted(chain, "EC"));
+    }
+    SSLEngine otherHost = SSLContext.getDefault().createSSLEngine("carol_hb", 7800);
+    assertThrows(
+        CertificateException.class, () -> trust.checkServerTrusted(node, "UNKNOWN", otherHost));
+
+    NodeList removed = listed.without("bob");
+    NodeList replaced =
+        removed.with(new NodeList.NewNode("bob", listed.members().get(0), now.toEpochMilli()));
+    for (NodeList list : List.of(removed, replaced)) {
+      credentials.follow(() -> list);
+      assertThrows(CertificateException.class, () -> trust.checkClientTrusted(node, "EC"));
+      assertThrows(CertificateException.class, () -> trust.checkServerTrusted(node, "UNKNOWN"));
+      assertThrows(CertificateException.class, () -> trust.checkClientTrusted(operator, "EC"));
+    }
+  }
+
   @Test
   void ignoresRewrittenSameFiles() throws Exception {
     Object version = credentials.version();
@@ -175,14 +231,32 @@ class TlsCredentialsTest {
   }
 
   @Test
-  void rejectsExpiredCertificate() throws Exception {
+  void usesRenewedCertificateAfterItsExpiry() throws Exception {
     replaceFiles(issueFiles(authority, "alice"));
-    IOException failure =
-        assertThrows(
-            IOException.class,
-            () -> credentials.reloadIfChanged(now.plus(Duration.ofDays(1).plusHours(1))));
-    assertTrue(
-        failure.getMessage().contains("is not valid for the authority"), failure.getMessage());
+    assertTrue(credentials.reloadIfChanged(now.plus(Duration.ofDays(3))));
+  }
+
+  @Test
+  void usesRenewedCertificateOnceItIsValid() throws Exception {
+    replaceFiles(issueFiles(authority, "alice"));
+    Instant early = now.minus(Duration.ofHours(1));
+    IOException failure = assertThrows(IOException.class, () -> credentials.reloadIfChanged(early));
+    assertTrue(failure.getMessage().contains("the clock of this machine"), failure.getMessage());
+    assertFalse(credentials.reloadIfChanged(early), "the same problem is reported once");
+    assertEquals(firstCertificate, credentials.certificate());
+
+    assertTrue(credentials.reloadIfChanged(now));
+    assertNotEquals(firstCertificate, credentials.certificate());
+    assertFalse(credentials.reloadIfChanged(now));
+  }
+
+  @Test
+  void forgetsWaitingCertificateWhoseFilesWereReplaced() throws Exception {
+    replaceFiles(issueFiles(authority, "alice"));
+    assertThrows(IOException.class, () -> credentials.reloadIfChanged(now.minusSeconds(3600)));
+    replaceFiles(issueFiles(authority, "bob"));
+    assertRejected("expected one of");
+    assertFalse(credentials.reloadIfChanged(now));
   }
 
   @Test

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +70,31 @@ class NodeChangesTest {
       cluster.awaitStatus("n2 was shut down");
       assertThat(cluster.send("nodes-change", Map.of("leaving", "n3")).text())
           .contains("would lose its quorum without n3");
+    }
+  }
+
+  @Test
+  void noVoteIsRemovedWhileAnotherIsMissing() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3, Setup.Feature.SPARE_MACHINES)) {
+      String leader = cluster.awaitLeader();
+      String wiped = cluster.awaitFollower();
+      String third =
+          Stream.of("n1", "n2", "n3")
+              .filter(name -> !name.equals(leader) && !name.equals(wiped))
+              .findFirst()
+              .orElseThrow();
+      Runnable unblock = cluster.begin(Step.Kind.BLOCK_REPLICATION, wiped);
+      cluster.begin(Step.Kind.WIPE_DISK, wiped);
+      cluster.awaitStatus(wiped + " currently has no vote");
+
+      for (String leaving : List.of(leader, third)) {
+        assertThat(cluster.send("nodes-change", Map.of("leaving", leaving)).text())
+            .contains(wiped + " has no vote, so no other vote may be removed");
+      }
+
+      unblock.run();
+      cluster.awaitStatus("Nothing is wrong.");
+      assertThat(change(cluster, "remove", third).names()).containsOnly(leader, wiped);
     }
   }
 
