@@ -6,13 +6,13 @@ about: >-
 cluster: cluster.yaml
 steps:
   - when:
-      - add-constraint: {id: cli-prefer-validators, locate: validators, on: pcmk2, role: Promoted, score: INFINITY}
+      - add-constraint: {id: first-move, locate: validators, on: pcmk2, role: Promoted, score: INFINITY}
     then:
       - {runs: validator, on: pcmk2, role: Promoted}
   - when:
       - fails: {resource: validator, operation: promote, on: pcmk1, times: 2}
-      - remove-constraint: cli-prefer-validators
-      - add-constraint: {id: cli-prefer-validators, locate: validators, on: pcmk1, role: Promoted, score: INFINITY}
+      - remove-constraint: first-move
+      - add-constraint: {id: second-move, locate: validators, on: pcmk1, role: Promoted, score: INFINITY}
     then:
       - {runs: validator, on: pcmk2, role: Promoted}
   - when:
@@ -27,7 +27,7 @@ steps:
   - when:
       - fails: {resource: validator, operation: promote, on: pcmk2, times: always}
       - fails: {resource: validator, operation: demote, on: pcmk2, times: always}
-      - remove-constraint: cli-prefer-validators
-      - add-constraint: {id: cli-prefer-validators, locate: validators, on: pcmk2, role: Promoted, score: INFINITY}
+      - remove-constraint: second-move
+      - add-constraint: {id: third-move, locate: validators, on: pcmk2, role: Promoted, score: INFINITY}
     then:
       - {runs: validator, on: pcmk1, role: Promoted}

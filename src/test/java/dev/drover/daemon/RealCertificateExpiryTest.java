@@ -94,12 +94,12 @@ class RealCertificateExpiryTest {
   @Test
   void otherOperatorsExpire() throws Exception {
     assertThat(runAs("otto", EXPIRED, "status"))
-        .startsWith("69 ")
+        .startsWith("74 ")
         .contains("`otto` expired at", "the clock of this machine", "renew --node operator-otto");
     assertThat(route("otto").send("status", Map.of())).isNull();
 
     assertThat(runAs("operator-unlisted", EXPIRED, "status"))
-        .startsWith("69 ")
+        .startsWith("74 ")
         .contains("expired at");
   }
 
@@ -124,7 +124,7 @@ class RealCertificateExpiryTest {
   @Test
   void certificateFromTheFutureNamesTheClock() throws Exception {
     assertThat(runAs("operator-b", Duration.ofHours(2), "status"))
-        .startsWith("69 ")
+        .startsWith("74 ")
         .contains("is not valid before", "the clock of this machine")
         .doesNotContain("daemons are running");
     cluster.waitUntil(

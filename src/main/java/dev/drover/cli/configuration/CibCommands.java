@@ -40,7 +40,7 @@ public final class CibCommands {
         arity = "0..1",
         paramLabel = "FILE",
         description =
-            "The file to write (default: standard output). Only its owner can read a new one.")
+            "The file to write (default: standard output). Only its owner can read it.")
     private @Nullable Path file;
 
     @Spec private CommandSpec spec;

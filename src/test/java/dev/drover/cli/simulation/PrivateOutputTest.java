@@ -33,8 +33,8 @@ class PrivateOutputTest {
         "simulate IN/c.yaml --save-output OUT/existing",
         "simulate IN/c.yaml --save-graph OUT/graph.xml --save-dotfile OUT/graph.dot",
         "simulate IN/c.yaml IN/s.yaml --output-dir OUT",
-        "explore IN/c.yaml --output-dir OUT",
-        "explore IN/s.yaml --output-dir OUT",
+        "explore --max-downtime 1s IN/c.yaml --output-dir OUT",
+        "explore --max-downtime 1s IN/s.yaml --output-dir OUT",
         "test IN/s.yaml --junit OUT/junit.xml",
         "cluster cib -f IN/c.yaml OUT/existing"
       })
