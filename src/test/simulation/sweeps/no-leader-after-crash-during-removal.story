@@ -1,6 +1,6 @@
 # Guards no fix: the steps missed the situation below with this seed and the next four.
 # The leader's daemon is killed while it removes a voter, and the third member has lost its log. A member must lead afterwards.
-# No particular fix is known to make these steps pass, so the manual still lists the fault.
+# The change is now rejected while a vote is missing; NodeChangesTest guards that.
 seed 5721190, members 2, workers 1, two-links, promotable, device-delay, fencing-off, slow-disks, guest-node, live-migration, spare-machines
 60s on voter-change move n2 web
 60s on fencing cleanup leader address

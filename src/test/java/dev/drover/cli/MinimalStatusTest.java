@@ -68,7 +68,7 @@ class MinimalStatusTest {
     site = Files.writeString(folder.resolve("site.yaml"), SITE.formatted("a", "member"));
     cache = Files.createDirectory(folder.resolve("cache"));
     Path operator = Files.createDirectory(folder.resolve("operator"));
-    Files.writeString(operator.resolve("site.yaml"), SITE.formatted("ann", "operator"));
+    Files.writeString(operator.resolve("site.yaml"), SITE.formatted("operator-a", "operator"));
     for (String name : List.of("node.pem", "node.key", "authority.pem")) {
       Files.writeString(operator.resolve(name), "invalid");
     }
@@ -120,6 +120,13 @@ class MinimalStatusTest {
 
     assertThat(outcome.exitCode).isEqualTo(1);
     assertThat(outcome.out).isEqualTo("\033[1;31mOne problem:\033[0m x\n");
+  }
+
+  @Test
+  void remembersNoRouteOfAnOperatorWhoseCertificateExpires() throws IOException {
+    Files.writeString(folder.resolve("operator/site.yaml"), SITE.formatted("ann", "operator"));
+    assertSameOutcome("status");
+    assertThat(cache).isEmptyDirectory();
   }
 
   @Test

@@ -39,8 +39,7 @@ public final class CibCommands {
     @Parameters(
         arity = "0..1",
         paramLabel = "FILE",
-        description =
-            "The file to write (default: standard output). Only its owner can read it.")
+        description = "The file to write (default: standard output). Only its owner can read it.")
     private @Nullable Path file;
 
     @Spec private CommandSpec spec;

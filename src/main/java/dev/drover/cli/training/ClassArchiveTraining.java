@@ -45,7 +45,7 @@ public final class ClassArchiveTraining {
         Files.writeString(directory.resolve("site.yaml"), SITE.formatted("a", "member")).toString();
     Files.writeString(
         Files.createDirectory(directory.resolve("operator")).resolve("site.yaml"),
-        SITE.formatted("ann", "operator"));
+        SITE.formatted("operator-a", "operator"));
     String cluster =
         Files.writeString(
                 directory.resolve("cluster.yaml"),

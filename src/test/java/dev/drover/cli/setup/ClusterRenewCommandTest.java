@@ -1,5 +1,8 @@
 package dev.drover.cli.setup;
 
+import dev.drover.transport.pki.PemFiles;
+import java.time.Instant;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -66,6 +69,25 @@ class ClusterRenewCommandTest extends ClusterCommandTestBase {
   }
 
   @Test
+  void daysLimitOnlyTheOperatorsThatBelongToNoNode() throws Exception {
+    Path shop = createCluster();
+    assertOnlyOperatorExpiresAfter(30, shop);
+    assertEquals(0, run("cluster", "renew", "--days", "5", shop.toString()), this::err);
+    assertOnlyOperatorExpiresAfter(5, shop);
+  }
+
+  private static void assertOnlyOperatorExpiresAfter(int days, Path shop) throws Exception {
+    assertThat(daysLeft(shop.resolve("operator"), "operator")).isEqualTo(days - 1);
+    assertThat(daysLeft(shop.resolve("alice"), "node")).isGreaterThan(19 * 365);
+    assertThat(daysLeft(shop.resolve("alice/operator"), "operator")).isGreaterThan(19 * 365);
+  }
+
+  private static long daysLeft(Path folder, String name) throws Exception {
+    Instant end = new PemFiles(folder).readCertificate(name).getNotAfter().toInstant();
+    return Duration.between(Instant.now(), end).toDays();
+  }
+
+  @Test
   void renewsAllNodesAndOperators() throws Exception {
     Path shop = createCluster();
     assertEquals(
@@ -96,11 +118,11 @@ class ClusterRenewCommandTest extends ClusterCommandTestBase {
           scp -p DIR/carol/operator/operator.{key,pem} root@[0:0:0:0:0:0:0:1]:/etc/drover/operator/
 
         Operators on other machines need their new files, too:
-          DIR/operator
-          DIR/operator-ann
+          DIR/operator, valid until TIME
+          DIR/operator-ann, valid until TIME
         An operator who was removed stays removed.
         """,
-        out.toString().replace(shop.toString(), "DIR").replaceFirst(".*\\n", ""));
+        out.toString().replace(shop.toString(), "DIR").replaceFirst(".*\\n", "").replaceAll("until \\S+", "until TIME"));
     assertEquals(
         new PeerIdentity("shop", PeerRole.READER, "ann"),
         identityOfConnectedPeer(shop, "alice", "operator-ann"));

@@ -44,7 +44,7 @@ class PrivateOutputTest {
         folder.resolve("s.yaml"),
         "scenario: s\ncluster:\n"
             + CLUSTER.indent(2)
-            + "steps:\n  - when: [{standby: b}]\n    then: [{runs: db, on: b}]\n");
+            + "steps:\n  - when: [{time-passes: 1s}]\n    then: [{runs: db, on: b}]\n");
     Path output = Files.createDirectory(folder.resolve("out"));
     Files.setPosixFilePermissions(
         Files.createFile(output.resolve("existing")), PosixFilePermissions.fromString("rw-r--r--"));
