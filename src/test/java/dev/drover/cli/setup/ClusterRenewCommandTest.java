@@ -1,8 +1,5 @@
 package dev.drover.cli.setup;
 
-import dev.drover.transport.pki.PemFiles;
-import java.time.Instant;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -11,10 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
+import dev.drover.transport.pki.PemFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -122,7 +122,10 @@ class ClusterRenewCommandTest extends ClusterCommandTestBase {
           DIR/operator-ann, valid until TIME
         An operator who was removed stays removed.
         """,
-        out.toString().replace(shop.toString(), "DIR").replaceFirst(".*\\n", "").replaceAll("until \\S+", "until TIME"));
+        out.toString()
+            .replace(shop.toString(), "DIR")
+            .replaceFirst(".*\\n", "")
+            .replaceAll("until \\S+", "until TIME"));
     assertEquals(
         new PeerIdentity("shop", PeerRole.READER, "ann"),
         identityOfConnectedPeer(shop, "alice", "operator-ann"));
