@@ -78,7 +78,7 @@ public record FileApplication(
     boolean isStored =
         expectedIndex == null && text.text().equals(present.text()) && removals.isEmpty() && !DefaultOrderActions.areUsedIn(after);
     var preview =
-        new PreviewConfiguration(store.toFile(text), removals, !mode.isSimulation(), true);
+        new PreviewConfiguration(store.toFile(text).asWhole(), removals, !mode.isSimulation(), true);
     long index = expectedIndex == null ? present.index() : expectedIndex;
     var application =
         new ApplyConfiguration(preview.file(), index, removals, stops.statedByFiles());

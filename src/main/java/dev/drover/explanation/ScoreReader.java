@@ -266,6 +266,7 @@ final class ScoreReader {
     Map<Factor, Long> advantages = new LinkedHashMap<>();
     higher.parts().forEach(part -> advantages.merge(part.factor(), part.score().wide(), Long::sum));
     lower.parts().forEach(part -> advantages.merge(part.factor(), -part.score().wide(), Long::sum));
+    dropNeedlessDefaults(advantages);
     List<Map.Entry<Factor, Long>> sorted =
         advantages.entrySet().stream()
             .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
@@ -291,6 +292,15 @@ final class ScoreReader {
         new Outscored(contest, higher, lower, decisive, against),
         Stream.concat(higher.parts().stream(), lower.parts().stream())
             .filter(part -> decisive.contains(part.factor())));
+  }
+
+  /** Every running service has a default stickiness, which is news only if it decides. */
+  private static void dropNeedlessDefaults(Map<Factor, Long> advantages) {
+    Map<Factor, Long> others = new LinkedHashMap<>(advantages);
+    others.keySet().removeIf(factor -> factor.origin() == Origin.DEFAULT_STICKINESS);
+    if (others.values().stream().mapToLong(Long::longValue).sum() > 0) {
+      advantages.keySet().retainAll(others.keySet());
+    }
   }
 
   /** Explains a negative score by its negative parts. */

@@ -212,12 +212,25 @@ public sealed interface OperatorRequest {
    * @param isForced whether to accept agents that no node has
    * @param isRestored whether the file comes from a backup, so that checks of new input do not
    *     apply
+   * @param isWhole whether an operator applies this text, instead of a command that has edited the
+   *     stored one
    */
   record ConfigurationFile(
       String name,
       String text,
       @StoredName("force") boolean isForced,
-      @StoredName("restored") boolean isRestored) {}
+      @StoredName("restored") boolean isRestored,
+      @StoredName("whole") boolean isWhole) {
+    /** Creates the result of an edit, or the file of a backup. */
+    public ConfigurationFile(String name, String text, boolean isForced, boolean isRestored) {
+      this(name, text, isForced, isRestored, false);
+    }
+
+    /** Returns the same text as one that an operator applies. */
+    public ConfigurationFile asWhole() {
+      return new ConfigurationFile(name, text, isForced, isRestored, true);
+    }
+  }
 
   /**
    * Shows what a configuration file would change.

@@ -126,9 +126,7 @@ public final class ClusterStateMachine {
       return EntryResult.rejected(index, String.valueOf(invalid.getMessage()));
     }
     fileConfiguration = configuration;
-    boolean hasDefaults = change.hasFileDefaults() != null && configuration.fileDefaults() != null;
-    snapshot =
-        snapshot.withFileDefaults(hasDefaults ? snapshot.defaultsForNextFile(change.time()) : null);
+    snapshot = snapshot.withFileDefaults(configuration.storedWith(change.fileDefaults()).fileDefaults());
     String event = change.author() + ": " + describe(change);
     replaceSnapshot(
         snapshot.withConfiguration(

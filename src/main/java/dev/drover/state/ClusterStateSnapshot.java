@@ -162,12 +162,6 @@ public record ClusterStateSnapshot(
         fileDefaults);
   }
 
-  /** Returns the defaults of a cluster file that replaces the stored one at a time. */
-  public FileDefaults defaultsForNextFile(long time) {
-    return (fileDefaults == null ? EarlierFailures.beginDefaults(status, time) : fileDefaults)
-        .forNextFile();
-  }
-
   /** Returns a copy in which the stored file has other defaults. */
   public ClusterStateSnapshot withFileDefaults(@Nullable FileDefaults newDefaults) {
     return new ClusterStateSnapshot(

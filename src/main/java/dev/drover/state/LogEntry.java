@@ -1,5 +1,6 @@
 package dev.drover.state;
 
+import dev.drover.model.config.FileDefaults;
 import dev.drover.model.StoredName;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.transport.peer.NodeList;
@@ -21,7 +22,7 @@ public sealed interface LogEntry {
    * @param removals of the overrides that end with the file; members before protocol version 3
    *     would ignore them
    * @param statedStops see {@link ClusterStateSnapshot#statedStops}
-   * @param hasFileDefaults true if every member knows the defaults of cluster files; otherwise null
+   * @param fileDefaults those that a cluster file gets; null while a member does not know them
    */
   record ConfigurationChange(
       @StoredName("expected") long expectedIndex,
@@ -31,7 +32,7 @@ public sealed interface LogEntry {
       @StoredName("at") long time,
       @Nullable List<ConfigurationOverride> removals,
       @Nullable List<ConfigurationOverride> statedStops,
-      @Nullable Boolean hasFileDefaults)
+      @Nullable FileDefaults fileDefaults)
       implements LogEntry {
     /** Creates a change to a file in which any stop may be an operator's. */
     public ConfigurationChange(

@@ -1,5 +1,6 @@
 package dev.drover.analysis.diagnosis;
 
+import dev.drover.model.status.NodeFlag;
 import dev.drover.analysis.observation.ClusterObservation;
 import dev.drover.format.cib.PacemakerMoves;
 import dev.drover.model.AgentId;
@@ -68,7 +69,7 @@ final class ResourceObservations {
             .collect(Collectors.toSet());
     Set<String> nodesLeftAlone =
         decision.assessment().nodes().stream()
-            .filter(node -> node.maintenance() || observation.awaitsLostMember(node.name()))
+            .filter(node -> node.maintenance() || observation.awaitsLostMember(node.name()) || hasLeftServices(node.name()))
             .map(NodeAssessment::name)
             .collect(Collectors.toSet());
     Map<String, List<String>> failedOn = findNodesWithFailures();
@@ -94,6 +95,11 @@ final class ResourceObservations {
                 ProblemText.join(failedOn.getOrDefault(name, List.of()))));
       }
     }
+  }
+
+  /** Whether a node's services are held until it returns, which is a problem of its own. */
+  private boolean hasLeftServices(String node) {
+    return observation.state().status().findNode(node).filter(state -> state.has(NodeFlag.ONLY_ISOLATED)).isPresent();
   }
 
   private Map<String, List<String>> findNodesWithFailures() {

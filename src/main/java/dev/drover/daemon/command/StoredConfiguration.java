@@ -1,5 +1,9 @@
 package dev.drover.daemon.command;
 
+import dev.drover.protocol.OperatorRequest.ConfigurationFile;
+import org.jspecify.annotations.Nullable;
+import dev.drover.model.status.EarlierFailures;
+import dev.drover.model.config.FileDefaults;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -60,11 +64,26 @@ public final class StoredConfiguration {
     return replicatedState.current().snapshot();
   }
 
-  /** Reads a text as the state machine would if it were applied now. */
+  /** Reads a text as the state machine would if it replaced the stored one by an edit. */
   public Configuration read(String name, String text) {
-    long now = context.currentTimeMillis();
-    return parse(name, text)
-        .storedWith(mayUseFileDefaults() ? snapshot().defaultsForNextFile(now) : null);
+    return read(new ConfigurationFile(name, text, false, false));
+  }
+
+  /** Reads a file as the state machine would if it were applied now. */
+  public Configuration read(ConfigurationFile file) {
+    return parse(file.name(), file.text()).storedWith(defaultsOf(file));
+  }
+
+  /** Returns the defaults that a file would have; null while a member does not know them. */
+  private @Nullable FileDefaults defaultsOf(ConfigurationFile file) {
+    if (!mayUseFileDefaults()) {
+      return null;
+    }
+    ClusterStateSnapshot snapshot = snapshot();
+    FileDefaults present =
+        Objects.requireNonNullElseGet(
+            snapshot.fileDefaults(), () -> EarlierFailures.beginDefaults(snapshot.status(), context.currentTimeMillis()));
+    return file.isWhole() || snapshot.configurationText().isBlank() ? present.forNextFile() : present;
   }
 
   private Configuration parse(String name, String text) {
@@ -144,7 +163,7 @@ public final class StoredConfiguration {
             context.currentTimeMillis(),
             change.removals().isEmpty() ? null : change.removals(),
             change.statedStops().isEmpty() ? null : change.statedStops(),
-            mayUseFileDefaults() ? Boolean.TRUE : null),
+            defaultsOf(change.file())),
         respond);
   }
 

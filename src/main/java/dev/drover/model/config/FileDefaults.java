@@ -17,7 +17,7 @@ public record FileDefaults(
   /** The defaults of a file without a past. */
   public static final FileDefaults ALWAYS = new FileDefaults(0, List.of(), List.of(), false);
 
-  /** Returns the defaults of a file that replaces the present one. */
+  /** Returns the defaults of a file that an operator applies. */
   public FileDefaults forNextFile() {
     return new FileDefaults(since, failed, down, false);
   }

@@ -274,19 +274,33 @@ public final class ClusterFile {
     return """
         cluster: ring
         options: %s
-        defaults: {%soperation: {timeout: 20s}}
+        defaults: {resource: %s, operation: {timeout: 20s}}
         nodes: [%s]
         resources:%s
         constraints:%s
         """
         .formatted(
             mapping(options),
-            resourceDefaults.isEmpty() ? "" : "resource: " + mapping(resourceDefaults) + ", ",
+            allDefaults(),
             setup.nodeNames().stream()
                 .filter(node -> !setup.connections().contains(node))
                 .collect(Collectors.joining(", ")),
             sequence(resources()),
             sequence(constraints()));
+  }
+
+  /** The checkers expect no threshold, retry or stickiness that a story has not asked for. */
+  private String allDefaults() {
+    Map<String, String> all = new LinkedHashMap<>(resourceDefaults);
+    all.putIfAbsent("migration-threshold", "INFINITY");
+    all.putIfAbsent("x-drover-retry-after", "0");
+    all.putIfAbsent("resource-stickiness", "0");
+    return mapping(all);
+  }
+
+  /** Returns the stickiness that the instances of a clone have unless a story sets another. */
+  private String cloneStickiness() {
+    return "resource-stickiness: " + resourceDefaults.getOrDefault("resource-stickiness", "1");
   }
 
   private List<String> resources() {
@@ -316,13 +330,13 @@ public final class ClusterFile {
       resources.add(primitive("spare", ""));
     }
     if (setup.has(Feature.ORDERED_CLONES)) {
-      resources.add("{clone: queues, of: %s}".formatted(primitive("queue", "")));
-      resources.add("{clone: workers, of: %s}".formatted(primitive("worker", "")));
+      resources.add("{clone: queues, options: {%s}, of: %s}".formatted(cloneStickiness(), primitive("queue", "")));
+      resources.add("{clone: workers, options: {%s}, of: %s}".formatted(cloneStickiness(), primitive("worker", "")));
     }
     if (setup.has(Feature.PROMOTABLE)) {
       resources.add(
-          "{clone: db-clone, options: {promotable: true, notify: %s}, of: {primitive: db, "
-                  .formatted(!setup.has(Feature.READY_SPARES))
+          "{clone: db-clone, options: {promotable: true, notify: %s, %s}, of: {primitive: db, "
+                  .formatted(!setup.has(Feature.READY_SPARES), cloneStickiness())
               + (setup.has(Feature.CHECKS)
                   ? SimulatedRequests.ROLES
                   : "agent: \"ocf:simulated:database\",")
@@ -457,7 +471,7 @@ public final class ClusterFile {
                 Setup.VM,
                 ", options: {remote-node: %s, remote-connect-timeout: 20s, allow-migrate: %s}"
                     .formatted(node, setup.has(Feature.LIVE_MIGRATION)))
-            .replace("{monitor: 10s}", isVmMonitored ? "{monitor: 10s}" : "{}")
+            .replace("{monitor: 10s}", isVmMonitored ? "{monitor: 10s}" : "{monitor: {interval: 10s, enabled: false}}")
         : "{primitive: %s, agent: \"ocf:pacemaker:remote\", operations: {monitor: 30s}%s}"
             .formatted(
                 node,

@@ -241,7 +241,7 @@ public final class ConfigurationCommandHandler {
   }
 
   private Configuration read(ConfigurationFile file) {
-    Configuration configuration = stored.read(file.name(), file.text());
+    Configuration configuration = stored.read(file);
     fileCheck.check(file.name(), file.text());
     fileCheck.checkNodes(configuration);
     ReplicatedState.View present = stored.replicatedState().current();

@@ -366,7 +366,7 @@ public final class VerificationHandler {
     }
     observeChange(
         guard.isUnconditional()
-            ? new ConfigurationFile(file.name(), file.text(), true, file.isRestored())
+            ? new ConfigurationFile(file.name(), file.text(), true, file.isRestored(), file.isWhole())
             : file,
         after,
         affectedAgents(before, after.configuration()),

@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation.cases;
 
+import java.util.Map;
 import dev.drover.state.LogEntry;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.daemon.ClusterMember;
@@ -70,6 +71,24 @@ class FileDefaultsTest {
 
       assertThat(cluster.countCalls("start job")).as(cluster::log).isEqualTo(2);
     }
+  }
+
+  @Test
+  void ordersKeepTheirMeaningUntilAnOperatorAppliesAFile() {
+    try (ScriptedCluster cluster = startUpgraded()) {
+      cluster.await("the defaults apply", () -> cluster.events().contains(BEGUN));
+      cluster.apply(withJob(cluster) + "# edited by a command\n");
+      assertThat(keepsOrders(cluster)).isTrue();
+
+      cluster.succeed("config-apply", Map.of("name", "cluster.yaml", "text", withJob(cluster), "whole", ""));
+
+      assertThat(keepsOrders(cluster)).isFalse();
+    }
+  }
+
+  private static boolean keepsOrders(ScriptedCluster cluster) {
+    ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
+    return leader.replicatedState().current().state().configuration().fileDefaults().keepsOrders();
   }
 
   @Test
