@@ -7,7 +7,7 @@ cluster:
     - {primitive: fencer, agent: "stonith:fence_dummy"}
     - primitive: db
       agent: ocf:pacemaker:Dummy
-      options: {x-fence-after: 3}
+      options: {x-fence-after: 3, migration-threshold: INFINITY}
       operations: {monitor: {interval: 10s, on-fail: fence}}
     - primitive: other
       agent: ocf:pacemaker:Dummy

@@ -12,7 +12,7 @@ options:
     After repeated failures on a node, an operator checks its data, and then runs `drover resource cleanup`.
 
 defaults:
-  resource: {resource-stickiness: 100, migration-threshold: 5}
+  resource: {resource-stickiness: 100, migration-threshold: 5, x-drover-retry-after: 0}
   operation: {timeout: 240s}
 
 nodes: [node1, node2]

@@ -13,30 +13,20 @@ options:
   x-suppress-fencing-shares-power:
     A machine has only its management controller. Give it two power supplies, or add a switched outlet as a second fencing level.
 
-defaults:
-  resource:
-    # The validator does not move back when a node returns.
-    resource-stickiness: 100
-    # A service restarts on its node once. After its second failure within an hour, the validator moves.
-    migration-threshold: 2
-    failure-timeout: 1h
-    # If failures leave it no node, it is tried again after 10 s, and then at longer intervals of up to 320 s.
-    x-drover-retry-after: 10s
-
 nodes: [pcmk1, pcmk2]
 witnesses: []
 
 resources:
   - clone: followers
+    # A service restarts on its node once. After its second failure within an hour, the validator moves.
+    options: {migration-threshold: 2, failure-timeout: 1h}
     of:
       group: follower
       members:
         - primitive: execution
           agent: systemd:execution
-          operations: {monitor: 10s}
         - primitive: beacon
           agent: systemd:beacon
-          operations: {monitor: 10s}
           checks:
             block:
               http: http://127.0.0.1:9596/eth/v1/beacon/headers/head
@@ -52,9 +42,10 @@ resources:
     agent: systemd:validator
     options:
       priority: 10
+      migration-threshold: 2
+      failure-timeout: 1h
       # One epoch of 384 s, in which a key votes once, and 12 s for the difference between the clocks.
       x-drover-handover-margin: 396s
-    operations: {monitor: 10s}
     checks:
       # A validator whose beacon node stays so far behind the other one gives way. The beacon node keeps running, to catch up.
       lag:

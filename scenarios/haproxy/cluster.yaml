@@ -9,20 +9,17 @@ options:
   fencing-enabled: false
   x-suppress-failed-stop-blocks: There is no fencing device. Removing an address hardly ever fails.
 
-defaults:
-  # The address does not move back. After its third failure, a proxy pauses for ten minutes, unless it then runs nowhere.
-  resource: {resource-stickiness: 100, migration-threshold: 3, failure-timeout: 10min, x-drover-retry-after: 10s}
-
 nodes: [node1, node2]
 witnesses: []
 
 resources:
   - clone: proxies
+    # After its third failure, a proxy pauses for ten minutes, unless it then runs nowhere.
+    options: {failure-timeout: 10min}
     of:
       primitive: haproxy
       agent: systemd:haproxy
       options: {x-drover-safe-to-run-twice: true}
-      operations: {monitor: 10s}
       checks:
         up: {http: http://127.0.0.1:8404/up, interval: 1s, timeout: 1s, failures: 2, startup: 10s}
         # `drover status` reports a configuration with which the proxy would not restart.
@@ -30,7 +27,6 @@ resources:
   - primitive: address
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 192.0.2.10, cidr_netmask: 24}
-    operations: {monitor: 10s}
     options:
       x-drover-safe-to-run-twice: true
       # Without fencing, a stop that has failed is repeated only when that failure expires.

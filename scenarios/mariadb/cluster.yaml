@@ -13,7 +13,7 @@ options:
     After repeated failures on a node, an operator checks its data, and then runs `drover resource cleanup`.
 
 defaults:
-  resource: {resource-stickiness: 10, migration-threshold: 5}
+  resource: {resource-stickiness: 10, migration-threshold: 5, x-drover-retry-after: 0}
   operation: {timeout: 120s}
 
 nodes: [node1, node2, node3]

@@ -16,9 +16,8 @@ options:
   node-health-strategy: migrate-on-red
 
 defaults:
-  # What runs nowhere after its failures is tried again after 10 s, and then at longer intervals of up to 320 s.
   # The database is retried only while no instance runs, so a failed rejoin beside a primary waits for you.
-  resource: {resource-stickiness: 10, migration-threshold: 5, allow-unhealthy-nodes: true, x-drover-retry-after: 10s}
+  resource: {resource-stickiness: 10, migration-threshold: 5, allow-unhealthy-nodes: true}
   operation: {timeout: 60s}
 
 nodes: [node1, node2]
@@ -54,7 +53,6 @@ resources:
   - primitive: address
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 10.90.0.100, cidr_netmask: 24}
-    operations: {monitor: 10s}
     options:
       failure-timeout: 1h
       # If other nodes get an answer here before a switchover, but not afterwards, the service returns.

@@ -12,7 +12,7 @@ options:
 
 defaults:
   # The agent's promotion scores differ by the number of clients. Stickiness keeps that from moving the primary.
-  resource: {resource-stickiness: 1000, migration-threshold: 5}
+  resource: {resource-stickiness: 1000, migration-threshold: 5, x-drover-retry-after: 0}
   operation: {timeout: 120s}
 
 nodes: [node1, node2, node3]

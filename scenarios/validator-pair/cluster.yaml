@@ -16,6 +16,7 @@ options:
 
 defaults:
   resource:
+    x-drover-retry-after: 0
     # Resources do not move back when a node returns.
     resource-stickiness: 100
     # A resource restarts on its node twice. The third failure moves its group.

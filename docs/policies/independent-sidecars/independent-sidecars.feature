@@ -13,7 +13,7 @@ Feature: A sidecar of the signer does not take the other sidecars down
             - primitive: exporter
               agent: ocf:heartbeat:Dummy
               operations: {monitor: 10s}
-              options: {critical: false, migration-threshold: 2}
+              options: {critical: false, migration-threshold: 2, x-drover-retry-after: 0}
             - {primitive: alerter, agent: "ocf:heartbeat:Dummy", operations: {monitor: 10s}, options: {critical: false}}
         - {primitive: pdu, agent: "stonith:fence_apc", parameters: {pcmk_host_list: "ash,elm"}}
       constraints:

@@ -4,7 +4,7 @@ Feature: The signer fails over at most once per hour
     Given the cluster
       """
       nodes: [ash, elm, oak]
-      defaults: {resource: {resource-stickiness: 100, migration-threshold: 1}}
+      defaults: {resource: {resource-stickiness: 100, migration-threshold: 1, x-drover-retry-after: 0}}
       resources:
         - group: validator
           members:

@@ -120,7 +120,7 @@ Feature: Steps that pass without checking what they say
       options: {fencing-enabled: false}
       nodes: [ash]
       resources:
-        - {group: one, members: [{primitive: a, agent: "systemd:a"}, {primitive: b, agent: "systemd:b"}]}
+        - {group: one, members: [{primitive: a, agent: "systemd:a", operations: {monitor: {interval: 10s, enabled: false}}}, {primitive: b, agent: "systemd:b"}]}
         - {group: two, members: [{primitive: c, agent: "systemd:c"}, {primitive: d, agent: "systemd:d"}]}
         - {primitive: idle, agent: "systemd:idle", options: {target-role: Stopped}}
         - {primitive: spare, agent: "systemd:spare", options: {target-role: Stopped}}

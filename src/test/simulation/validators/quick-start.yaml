@@ -12,11 +12,6 @@ options:
   x-suppress-fencing-shares-power:
     A machine has only its management controller. Give it two power supplies, or add a switched outlet as a second fencing level.
 
-defaults:
-  # A service does not move back when a node returns. It restarts in place, and moves after its third failure within an hour.
-  # If failures leave it no node, it is tried again after 10 s, and then at longer intervals of up to 320 s.
-  resource: {resource-stickiness: 100, migration-threshold: 3, failure-timeout: 1h, x-drover-retry-after: 10s}
-
 nodes: [pcmk1, pcmk2]
 witnesses: []
 
@@ -25,17 +20,19 @@ resources:
     agent: systemd:validator
     options:
       priority: 10
+      # A failure counts for an hour. After the third on a node, the service moves.
+      failure-timeout: 1h
       # On another node, it signs only after a block that was made this long after its end. The clocks must be more exact.
       x-drover-handover-margin: 5s
-    operations: {monitor: 10s}
     checks:
       # A validator whose blocks stop, or fall behind those of the follower, has failed. A halted chain restarts nothing.
       block: {http: http://127.0.0.1:9000/api/v3, block-time: icon, interval: 5s, advances-within: 30s, max-behind: 3min}
   - primitive: follower
     agent: systemd:follower
-    operations: {monitor: 10s}
+    options: {failure-timeout: 1h}
     checks:
-      block: {http: http://127.0.0.1:9000/api/v3, block-time: icon, interval: 5s, advances-within: 30s}
+      # The client may need minutes to open its database.
+      block: {http: http://127.0.0.1:9000/api/v3, block-time: icon, interval: 5s, advances-within: 30s, startup: 10min}
 
   # The monitors show a dead fencing device before it is needed. A device that has failed is tried again after two minutes.
   - primitive: fence-pcmk1

@@ -6,6 +6,7 @@ import dev.drover.format.yaml.ClusterFileMerger;
 import dev.drover.format.yaml.ClusterFileMerger.MergeResult;
 import dev.drover.format.yaml.ClusterFileWriter;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.StatedDefaults;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,10 +36,9 @@ public record CibPush(ConfigurationText pushed, @Nullable ConfigurationText orig
     if (present.isCib()) {
       throw conflict("the CIB");
     }
-    String changed = ClusterFileWriter.writeSettings(wanted);
-    String written = ClusterFileWriter.writeSettings(current);
-    MergeResult merged =
-        ClusterFileMerger.merge(ClusterFileWriter.writeSettings(base), changed, written);
+    String changed = write(wanted);
+    String written = write(current);
+    MergeResult merged = ClusterFileMerger.merge(write(base), changed, written);
     if (!merged.conflicts().isEmpty()) {
       throw conflict(String.join(", ", merged.conflicts()));
     }
@@ -57,10 +57,14 @@ public record CibPush(ConfigurationText pushed, @Nullable ConfigurationText orig
     return generated;
   }
 
+  /** The CIB of a cluster file states its defaults, which the file itself need not. */
+  private static String write(Configuration ofCib) {
+    return ClusterFileWriter.write(StatedDefaults.omit(ofCib));
+  }
+
   /** Returns a text that is the same for cluster files that give the same CIB. */
   private static String normalize(ConfigurationText file) throws IOException, InputException {
-    return ClusterFileWriter.writeSettings(
-        new ConfigurationText("cluster.xml", file.toCib()).readState().configuration());
+    return write(new ConfigurationText("cluster.xml", file.toCib()).readState().configuration());
   }
 
   private InputException conflict(String parts) {

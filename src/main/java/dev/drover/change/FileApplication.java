@@ -76,9 +76,13 @@ public record FileApplication(
     List<ConfigurationOverride> removals = stops.removalsOfOpposites();
     // The stored copy of the same text may still have the orders of release 0.7.0.
     boolean isStored =
-        expectedIndex == null && text.text().equals(present.text()) && removals.isEmpty() && !DefaultOrderActions.areUsedIn(after);
+        expectedIndex == null
+            && text.text().equals(present.text())
+            && removals.isEmpty()
+            && !DefaultOrderActions.areUsedIn(after);
     var preview =
-        new PreviewConfiguration(store.toFile(text).asWhole(), removals, !mode.isSimulation(), true);
+        new PreviewConfiguration(
+            store.toFile(text).asWhole(), removals, !mode.isSimulation(), true);
     long index = expectedIndex == null ? present.index() : expectedIndex;
     var application =
         new ApplyConfiguration(preview.file(), index, removals, stops.statedByFiles());

@@ -1,6 +1,5 @@
 package dev.drover.scheduler;
 
-import dev.drover.model.fact.HasFileDefaults;
 import dev.drover.model.AgentId;
 import dev.drover.model.Score;
 import dev.drover.model.config.CheckConfig;
@@ -15,6 +14,7 @@ import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.fact.AgentTrait;
 import dev.drover.model.fact.ConfiguredAgent;
 import dev.drover.model.fact.ConfiguredCheck;
+import dev.drover.model.fact.HasFileDefaults;
 import dev.drover.model.fact.LocationCondition;
 import dev.drover.model.fact.LocationPreference;
 import dev.drover.model.fact.OrderWithoutNextAction;

@@ -126,7 +126,8 @@ public final class ClusterStateMachine {
       return EntryResult.rejected(index, String.valueOf(invalid.getMessage()));
     }
     fileConfiguration = configuration;
-    snapshot = snapshot.withFileDefaults(configuration.storedWith(change.fileDefaults()).fileDefaults());
+    snapshot =
+        snapshot.withFileDefaults(configuration.storedWith(change.fileDefaults()).fileDefaults());
     String event = change.author() + ": " + describe(change);
     replaceSnapshot(
         snapshot.withConfiguration(

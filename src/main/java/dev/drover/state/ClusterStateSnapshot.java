@@ -2,7 +2,6 @@ package dev.drover.state;
 
 import dev.drover.model.StoredName;
 import dev.drover.model.config.FileDefaults;
-import dev.drover.model.status.EarlierFailures;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.transport.peer.NodeList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.drover.state;
 
-import dev.drover.model.config.FileDefaults;
 import dev.drover.model.StoredName;
+import dev.drover.model.config.FileDefaults;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.transport.peer.NodeList;
 import java.util.List;

@@ -67,7 +67,12 @@ public class ControllerFixture implements ActionDispatcher {
     this(state, token, SCHEDULER);
   }
 
-  public ControllerFixture(ClusterState state, LeaderToken token, Scheduler scheduler) {
+  /**
+   * Resources get only the monitors and options that a test states, so that it knows each action.
+   */
+  public ControllerFixture(ClusterState given, LeaderToken token, Scheduler scheduler) {
+    ClusterState state =
+        new ClusterState(given.configuration().withFileDefaults(null), given.status());
     replicatedState = state;
     controller =
         new ClusterController(
@@ -97,7 +102,7 @@ public class ControllerFixture implements ActionDispatcher {
 
   void configure(String yaml) throws Exception {
     controller.configurationChanged(
-        ClusterFileReader.read(yaml, "cluster.yaml").configuration(), now);
+        ClusterFileReader.read(yaml, "cluster.yaml").configuration().withFileDefaults(null), now);
   }
 
   NodeState node(String name) {

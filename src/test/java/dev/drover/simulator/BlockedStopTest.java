@@ -24,7 +24,12 @@ class BlockedStopTest {
         resources:
           - clone: disks
             options: {promotable: true, notify: true}
-            of: {primitive: disk, agent: "ocf:test:disk"}
+            of:
+              primitive: disk
+              agent: ocf:test:disk
+              operations:
+                - {operation: monitor, interval: 10s, enabled: false}
+                - {operation: monitor, interval: 11s, role: Promoted, enabled: false}
           - {primitive: mount, agent: "ocf:test:mount"}
           - group: site
             members:

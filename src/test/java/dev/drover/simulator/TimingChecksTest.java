@@ -61,7 +61,7 @@ class TimingChecksTest {
           "web" was started within 1 minute | start web on b began 120s after the start of the step
           "web" was started after at least 2 minutes |
           "web" was not started within 2 minutes after node "a" was fenced |
-          "web" was not started on "b" within 1 hour after "web" was started on "a" | start web on b began 122s after start web on a
+          "web" was not started on "b" within 1 hour after "web" was started on "a" | start web on b began 123s after start web on a
           "web" does not run on "a" |
           "web" does not run on "a" and "b" | web runs on b
           "web" is not promoted on "b" |

@@ -49,8 +49,7 @@ class ClusterStateMachineTest {
 
   private EntryResult configure(long index, long expected) {
     return stateMachine.apply(
-        index,
-        new LogEntry.ConfigurationChange(expected, "a.yaml", "nodes: []", "ann", 0, null));
+        index, new LogEntry.ConfigurationChange(expected, "a.yaml", "nodes: []", "ann", 0, null));
   }
 
   @Test
@@ -74,8 +73,7 @@ class ClusterStateMachineTest {
   void rejectsInvalidConfiguration() {
     configure(3, 0);
     EntryResult refused =
-        stateMachine.apply(
-            4, new LogEntry.ConfigurationChange(-1, "a.yaml", "?", "ann", 0, null));
+        stateMachine.apply(4, new LogEntry.ConfigurationChange(-1, "a.yaml", "?", "ann", 0, null));
     assertEquals("a.yaml: expected nodes", refused.message());
     assertEquals(3, stateMachine.snapshot().configurationIndex());
   }

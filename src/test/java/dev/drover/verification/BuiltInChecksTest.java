@@ -1,6 +1,5 @@
 package dev.drover.verification;
 
-import dev.drover.verification.SuggestionFollower.Change;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -21,6 +20,7 @@ import dev.drover.model.fact.Voters;
 import dev.drover.model.fact.WithoutReach;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.StageNames;
+import dev.drover.verification.SuggestionFollower.Change;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -301,8 +301,10 @@ class BuiltInChecksTest {
           reports("fixed-fencing-delay", "b", NO_DELAY, "\"b:2\" => \"b:2\", delay: 10")
               .unless(WITH_WITNESS),
           reports("node-timeout-unstated", "", new SiteNodeTimeout(20_000)).fixed(),
-          reports("no-stickiness", "site", "resource-stickiness: 100 => resource-stickiness: 0").butNot("resource-stickiness: 100,  => "),
-          reports("no-migration-threshold", "db-clone", ", migration-threshold: 5 => ", Change.CIB).butNot(", migration-threshold: 5 => "),
+          reports("no-stickiness", "site", "resource-stickiness: 100 => resource-stickiness: 0")
+              .butNot("resource-stickiness: 100,  => "),
+          reports("no-migration-threshold", "db-clone", ", migration-threshold: 5 => ", Change.CIB)
+              .butNot(", migration-threshold: 5 => "),
           reports("no-nodes", "", Change.NO_NODES).butNot(),
           reports("no-reach", "", PAIR, new WithoutReach("a"))
               .butNot(PAIR)
@@ -440,7 +442,10 @@ class BuiltInChecksTest {
               .fixed()
               .unless("migration-threshold: 5 => migration-threshold: INFINITY")
               .unless("migration-threshold: 5 => migration-threshold: 0"),
-          reports("failures-never-expire", "site", ofWeb("failure-timeout: 0, x-drover-retry-after: 0"))
+          reports(
+                  "failures-never-expire",
+                  "site",
+                  ofWeb("failure-timeout: 0, x-drover-retry-after: 0"))
               .fixed()
               .unless("monitor: 30s => monitor: {interval: 30s, on-fail: ignore}"),
           reports("failures-never-expire", "db-clone", NO_EXPIRY).fixed(),
@@ -701,7 +706,12 @@ class BuiltInChecksTest {
                   "p",
                   "resource: {clone: c, options: {promotable: true}, of: {group: g, members: [{primitive: p, agent: \"ocf:test:p\", operations: {monitor: {interval: 5s, role: Started}}}]}}")
               .unless("role: Started => role: Unpromoted"),
-          reports("no-promoted-monitor", "db", "10s, role: Promoted => 10s, role: Stopped", Change.CIB).fixed(),
+          reports(
+                  "no-promoted-monitor",
+                  "db",
+                  "10s, role: Promoted => 10s, role: Stopped",
+                  Change.CIB)
+              .fixed(),
           reports(
                   "stop-timeout-too-short",
                   "ip",

@@ -302,7 +302,10 @@ final class ClassicMistakes {
                 "db-clone",
                 "primitive: db => primitive: db\n      options: {resource-stickiness: 0}")
             .fixed(),
-        reports("failures-never-expire", "site", "failure-timeout: 2h => failure-timeout: 0")
+        reports(
+                "failures-never-expire",
+                "site",
+                "failure-timeout: 2h => failure-timeout: 0, x-drover-retry-after: 0")
             .fixed(),
         reports(
                 "all-nodes-red",

@@ -1,6 +1,5 @@
 package dev.drover.verification;
 
-import dev.drover.simulator.scenario.InitialStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.change.ObservationCollector;
@@ -12,6 +11,7 @@ import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
+import dev.drover.simulator.scenario.InitialStatus;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -66,7 +66,9 @@ final class SuggestionFollower {
       state = new ClusterState(state.configuration().withFileDefaults(null), state.status());
     }
     if (reported.contains(Change.NO_NODES)) {
-      state = InitialStatus.unseen(new ClusterState(state.configuration().withNodes(List.of()), state.status()));
+      state =
+          InitialStatus.unseen(
+              new ClusterState(state.configuration().withNodes(List.of()), state.status()));
     }
     ObservationCollector collector = new ObservationCollector(state.configuration());
     for (Object report : reported) {

@@ -34,7 +34,7 @@ class VerificationTest {
 
   private static String unmonitored(String... edits) {
     String text = SafeCluster.with(List.of(edits));
-    return text.replaceAll(", operations: \\{monitor: \\d+s}", "");
+    return text.replaceAll("\\{monitor: \\d+s}", "{monitor: {interval: 10s, enabled: false}}");
   }
 
   private static List<String> found(String text, Suppression... further) throws Exception {

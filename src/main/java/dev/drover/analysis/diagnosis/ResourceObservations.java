@@ -1,6 +1,5 @@
 package dev.drover.analysis.diagnosis;
 
-import dev.drover.model.status.NodeFlag;
 import dev.drover.analysis.observation.ClusterObservation;
 import dev.drover.format.cib.PacemakerMoves;
 import dev.drover.model.AgentId;
@@ -21,6 +20,7 @@ import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.problem.ProblemText;
 import dev.drover.model.status.FailCount;
 import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.task.Task;
 import dev.drover.protocol.OperationAssignment;
@@ -69,7 +69,11 @@ final class ResourceObservations {
             .collect(Collectors.toSet());
     Set<String> nodesLeftAlone =
         decision.assessment().nodes().stream()
-            .filter(node -> node.maintenance() || observation.awaitsLostMember(node.name()) || hasLeftServices(node.name()))
+            .filter(
+                node ->
+                    node.maintenance()
+                        || observation.awaitsLostMember(node.name())
+                        || hasLeftServices(node.name()))
             .map(NodeAssessment::name)
             .collect(Collectors.toSet());
     Map<String, List<String>> failedOn = findNodesWithFailures();
@@ -99,7 +103,12 @@ final class ResourceObservations {
 
   /** Whether a node's services are held until it returns, which is a problem of its own. */
   private boolean hasLeftServices(String node) {
-    return observation.state().status().findNode(node).filter(state -> state.has(NodeFlag.ONLY_ISOLATED)).isPresent();
+    return observation
+        .state()
+        .status()
+        .findNode(node)
+        .filter(state -> state.has(NodeFlag.ONLY_ISOLATED))
+        .isPresent();
   }
 
   private Map<String, List<String>> findNodesWithFailures() {

@@ -68,7 +68,8 @@ public final class EditTraining {
             List.of(),
             List.of(),
             null,
-            null, null,
+            null,
+            null,
             FileDefaults.ALWAYS);
     byte[] input = RulesTrial.encodeComparison(present, rules.entries());
     PrintStream ignored = new PrintStream(OutputStream.nullOutputStream());

@@ -1,18 +1,17 @@
 package dev.drover.daemon.command;
 
-import dev.drover.protocol.OperatorRequest.ConfigurationFile;
-import org.jspecify.annotations.Nullable;
-import dev.drover.model.status.EarlierFailures;
-import dev.drover.model.config.FileDefaults;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.FileDefaults;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.EarlierFailures;
 import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
+import dev.drover.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Overrides;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the replicated configuration, tells what a change would make of it, and appends that
@@ -82,8 +82,11 @@ public final class StoredConfiguration {
     ClusterStateSnapshot snapshot = snapshot();
     FileDefaults present =
         Objects.requireNonNullElseGet(
-            snapshot.fileDefaults(), () -> EarlierFailures.beginDefaults(snapshot.status(), context.currentTimeMillis()));
-    return file.isWhole() || snapshot.configurationText().isBlank() ? present.forNextFile() : present;
+            snapshot.fileDefaults(),
+            () -> EarlierFailures.beginDefaults(snapshot.status(), context.currentTimeMillis()));
+    return file.isWhole() || snapshot.configurationText().isBlank()
+        ? present.forNextFile()
+        : present;
   }
 
   private Configuration parse(String name, String text) {

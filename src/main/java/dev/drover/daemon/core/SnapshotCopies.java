@@ -24,7 +24,8 @@ public final class SnapshotCopies {
         List.of(),
         List.of(),
         snapshot.lastChange(),
-        snapshot.nodes(), snapshot.statedStops(),
+        snapshot.nodes(),
+        snapshot.statedStops(),
         snapshot.fileDefaults());
   }
 }

@@ -1,11 +1,11 @@
 package dev.drover.model.config;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.task.Task;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the action of an order's second resource, if the order names none. It is that of the first
@@ -49,12 +49,16 @@ public final class DefaultOrderActions {
     return order.thenAction() == null
         && (Task.PROMOTE.matches(order.firstAction()) || Task.DEMOTE.matches(order.firstAction()))
         && findOutermost(order.first(), configuration).isPresent()
-        && findOutermost(order.then(), configuration).filter(then -> !isPromotable(then, configuration)).isPresent();
+        && findOutermost(order.then(), configuration)
+            .filter(then -> !isPromotable(then, configuration))
+            .isPresent();
   }
 
-  private static Optional<ResourceConfig> findOutermost(@Nullable String name, Configuration configuration) {
+  private static Optional<ResourceConfig> findOutermost(
+      @Nullable String name, Configuration configuration) {
     return configuration.resources().stream()
-        .filter(outermost -> outermost.selfAndDescendants().anyMatch(part -> part.id().equals(name)))
+        .filter(
+            outermost -> outermost.selfAndDescendants().anyMatch(part -> part.id().equals(name)))
         .findFirst();
   }
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -49,6 +50,28 @@ public final class StatedDefaults {
             .stateAll()
             .withFileDefaults(FileDefaults.ALWAYS)
         : configuration;
+  }
+
+  /** Returns a cluster file without the options of its services that only state the default. */
+  public static Configuration omit(Configuration configuration) {
+    DefaultSettings defaults = DefaultSettings.asClusterFile(configuration);
+    Set<String> general = SettingSet.combine(configuration.resourceDefaults()).keySet();
+    List<ResourceConfig> resources = new ArrayList<>();
+    for (ResourceConfig outermost : configuration.resources()) {
+      Map<String, String> values = SettingSet.combine(outermost.meta());
+      Map<String, String> implied = defaults.optionsOf(outermost.id());
+      boolean hasConditions = outermost.meta().stream().anyMatch(set -> set.condition() != null);
+      Predicate<String> isDefault =
+          name -> !general.contains(name) && Objects.equals(values.get(name), implied.get(name));
+      resources.add(
+          hasConditions
+              ? outermost
+              : outermost.with(
+                  SettingSet.without(outermost.meta(), isDefault),
+                  outermost.utilization(),
+                  outermost.members()));
+    }
+    return configuration.withResources(resources).withFileDefaults(FileDefaults.ALWAYS);
   }
 
   private Configuration stateAll() {

@@ -5,29 +5,19 @@
 options:
   %include fencing-options.yaml
 
-defaults:
-  resource:
-    # The validator does not move back when a node returns.
-    resource-stickiness: 100
-    # A service restarts on its node once. After its second failure within an hour, the validator moves.
-    migration-threshold: 2
-    failure-timeout: 1h
-    # If failures leave it no node, it is tried again after 10 s, and then at longer intervals of up to 320 s.
-    x-drover-retry-after: 10s
-
 %include nodes.yaml
 
 resources:
   - clone: followers
+    # A service restarts on its node once. After its second failure within an hour, the validator moves.
+    options: {migration-threshold: 2, failure-timeout: 1h}
     of:
       group: follower
       members:
         - primitive: execution
           agent: ${execution-agent}
-          operations: {monitor: 10s}
         - primitive: beacon
           agent: ${beacon-agent}
-          operations: {monitor: 10s}
           checks:
             block:
               http: ${block-url}
@@ -43,9 +33,10 @@ resources:
     agent: ${agent}
     options:
       priority: 10
+      migration-threshold: 2
+      failure-timeout: 1h
       # One epoch of 384 s, in which a key votes once, and 12 s for the difference between the clocks.
       x-drover-handover-margin: 396s
-    operations: {monitor: 10s}
     checks:
       # A validator whose beacon node stays so far behind the other one gives way. The beacon node keeps running, to catch up.
       lag:

@@ -8,9 +8,8 @@ options:
   node-health-strategy: migrate-on-red
 
 defaults:
-  # What runs nowhere after its failures is tried again after 10 s, and then at longer intervals of up to 320 s.
   # The database is retried only while no instance runs, so a failed rejoin beside a primary waits for you.
-  resource: {resource-stickiness: 10, migration-threshold: 5, allow-unhealthy-nodes: true, x-drover-retry-after: 10s}
+  resource: {resource-stickiness: 10, migration-threshold: 5, allow-unhealthy-nodes: true}
   operation: {timeout: 60s}
 
 %include nodes.yaml

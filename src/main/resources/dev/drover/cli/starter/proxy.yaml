@@ -13,21 +13,18 @@ options:
   x-suppress-failed-stop-blocks: There is no fencing device. Removing an address hardly ever fails.
   %end
 
-defaults:
-  # The address does not move back. After its third failure, a proxy pauses for ten minutes, unless it then runs nowhere.
-  resource: {resource-stickiness: 100, migration-threshold: 3, failure-timeout: 10min, x-drover-retry-after: 10s}
-
 %include nodes.yaml
 
 resources:
   - clone: proxies
+    # After its third failure, a proxy pauses for ten minutes, unless it then runs nowhere.
+    options: {failure-timeout: 10min}
     of:
       primitive: ${unit}
       agent: ${agent}
       %unless fencing
       options: {x-drover-safe-to-run-twice: true}
       %end
-      operations: {monitor: 10s}
       %if has-checks
       checks:
         %if check-url
@@ -47,6 +44,7 @@ resources:
       %end
       %if fencing
       priority: 10
+      failure-timeout: 10min
       %end
       %if endpoint
       %include endpoint.yaml

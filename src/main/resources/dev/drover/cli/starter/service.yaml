@@ -9,21 +9,19 @@
 options:
   %include fencing-options.yaml
 
-%include defaults.yaml
-
 %include nodes.yaml
 
 resources:
   # The members run on the same node. They start in this order, and stop in the reverse one.
   - group: service
-    options: {priority: 10}
+    # A failure counts for an hour. After the third on a node, the service moves.
+    options: {priority: 10, failure-timeout: 1h}
     members:
       %if device
       # All nodes must see this same disk, and none may mount it at boot.
       - primitive: disk
         agent: ocf:heartbeat:Filesystem
         parameters: {device: ${device}, directory: ${mount-point}, fstype: ${fstype}}
-        operations: {monitor: 20s}
       %end
       %if ip
       %include address.yaml
@@ -34,7 +32,6 @@ resources:
         options:
           %include endpoint.yaml
         %end
-        operations: {monitor: 10s}
         %if has-checks
         checks:
           %if check-url

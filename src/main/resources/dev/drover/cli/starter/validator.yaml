@@ -4,14 +4,13 @@
 options:
   %include fencing-options.yaml
 
-%include defaults.yaml
-
 %include nodes.yaml
 
 resources:
   %if ip
   - group: signer
-    options: {priority: 10}
+    # A failure counts for an hour. After the third on a node, the service moves.
+    options: {priority: 10, failure-timeout: 1h}
     members:
       %include address.yaml
       %include validator.yaml
@@ -24,9 +23,10 @@ resources:
     %if follower-directory
     parameters: {project_directory: ${follower-directory}}
     %end
-    operations: {monitor: 10s}
+    options: {failure-timeout: 1h}
     checks:
-      block: {http: ${block-url}, block-time: ${chain}, interval: 5s, advances-within: 30s}
+      # The client may need minutes to open its database.
+      block: {http: ${block-url}, block-time: ${chain}, interval: 5s, advances-within: 30s, startup: 10min}
   %include devices.yaml
 %include levels.yaml
 

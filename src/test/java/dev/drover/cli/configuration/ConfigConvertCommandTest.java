@@ -46,7 +46,7 @@ class ConfigConvertCommandTest {
             """);
     assertThat(cib)
         .contains(
-            "crm_feature_set=", "<primitive id=\"b\" template=\"base\"/>", "<template id=\"spare\"")
+            "crm_feature_set=", "<primitive id=\"b\" template=\"base\">", "<template id=\"spare\"")
         .containsOnlyOnce("name=\"port\"");
     assertThat(convert(cib).replaceAll("\\s+", " "))
         .containsOnlyOnce("port:")

@@ -111,10 +111,10 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
   }
 
   @Test
-  void verifyWarnsUntilThePromotedRoleIsMonitored() {
+  void verifyWarnsWhileTheMonitorOfThePromotedRoleIsDisabled() {
     assertEquals(0, run("resource promotable ip"), out::toString);
     String command = "resource op add ip monitor interval=11s role=Promoted";
-    assertTrue(verify().contains("hint: run `drover " + command + "`"), this::verify);
+    assertFalse(verify().contains("promoted role"), this::verify);
     assertEquals(0, run(command + " enabled=false"), out::toString);
     assertTrue(verify().contains("ip: no monitor covers the promoted role"), this::verify);
     assertEquals(0, run("resource update ip op monitor role=Promoted enabled=true"), out::toString);

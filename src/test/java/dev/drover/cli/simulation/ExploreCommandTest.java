@@ -129,7 +129,7 @@ class ExploreCommandTest {
             explore(
                 write("many.yaml", FENCED.replace("constraints:", services + "constraints:")),
                 "--max-sequences=1"))
-        .startsWith("0\nINCOMPLETE: ")
+        .startsWith("1\nINCOMPLETE: ")
         .contains("\na loses power  a       signer, ", "\nINCOMPLETE: no violation")
         .contains(": moves to b, ");
     assertThat(folder.resolve("out")).doesNotExist();

@@ -70,10 +70,10 @@ class ExploreOutagesTest {
   }
 
   @Test
-  void nodeWithoutAnOutletExceedsAnyLimitButPassesStrict() throws IOException {
+  void nodeWithoutAnOutletFailsWithAndWithoutALimit() throws IOException {
     String cluster = SOUND.replace("pcmk_host_list: a b", "pcmk_host_list: b");
 
-    assertThat(explore(cluster, "").expect(0))
+    assertThat(explore(cluster, "").expect(1))
         .containsSubsequence(
             "STAYS DOWN: web\n  after:  a loses power\n",
             "no fencing device can fence a",
@@ -89,10 +89,11 @@ class ExploreOutagesTest {
         nodes: [a, b]
         witnesses: []
         options: {fencing-enabled: false}
+        defaults: {resource: {x-drover-retry-after: 0}, operation: {enabled: false}}
         resources: [{primitive: address, agent: "ocf:heartbeat:IPaddr2", parameters: {ip: 192.0.2.10}}]
         """;
 
-    assertThat(explore(cluster, "").expect(0))
+    assertThat(explore(cluster, "").expect(1))
         .containsPattern("a loses power +address: stays down \\[1]")
         .containsPattern("a loses its network +address: stays down \\[1]")
         .containsPattern("b loses its network +no service is affected")

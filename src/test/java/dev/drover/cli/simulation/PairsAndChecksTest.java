@@ -68,7 +68,7 @@ class PairsAndChecksTest {
         .contains("WARNING: The results of `a loses power`, `a stops answering` apply only with")
         .contains(NO_FAILOVER, "moves to b, 1 s [1]");
     assertThat(run("explore --max-sequences=5", UNFENCED + "witnesses: []"))
-        .startsWith("0\n")
+        .startsWith("1\n")
         .containsPattern("a loses power +web: stays down")
         .containsPattern("the network splits +no service is affected")
         .contains("[1] " + NO_FAILOVER)

@@ -25,7 +25,7 @@ class SilentRulesTest {
           a: {attributes: {temperature: 85C, load: unknown, api-token: hunter2x}}
           b: {attributes: {temperature: "40"}}
         resources:
-          - {primitive: db, agent: "systemd:db", operations: {monitor: 10s}, options: {x-wait: soon}}
+          - {primitive: db, agent: "systemd:db", operations: {monitor: 10s}, options: {x-wait: soon, migration-threshold: INFINITY}}
           - {primitive: web, agent: "systemd:web"}
           - {clone: caches, of: {primitive: cache, agent: "systemd:cache"}}
         constraints:

@@ -96,7 +96,10 @@ class TruthfulSimulationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"failure-timeout: 10min, 0:10:", "x-drover-retry-after: 2min, 0:02:"})
+  @CsvSource({
+    "'failure-timeout: 10min, x-drover-retry-after: 0', 0:10:",
+    "x-drover-retry-after: 2min, 0:02:"
+  })
   void whyGivesTheTimeOfTheNextAttempt(String option, String time) throws IOException {
     String step =
         "when: [{fails: {resource: web, operation: start, times: always}}, {fails: {resource: web, operation: monitor}}]";

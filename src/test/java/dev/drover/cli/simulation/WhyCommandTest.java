@@ -114,7 +114,7 @@ class WhyCommandTest {
     JsonNode json = new ObjectMapper().readTree(out.toString());
     assertEquals(
         "db runs on n2: the constraint `db-on-n1` bans it from n1.", json.at("/sentence").asText());
-    assertEquals("50", json.at("/nodes/1/score").asText());
+    assertEquals("51", json.at("/nodes/1/score").asText());
     assertTrue(out.toString().contains(file + ":10"), out::toString);
   }
 

@@ -38,7 +38,6 @@ class SnapshotRequestTest {
   }
 
   private static LogEntry file(long expectedIndex, String text) {
-    return new LogEntry.ConfigurationChange(
-        expectedIndex, "cluster.yaml", text, "root", 0, null);
+    return new LogEntry.ConfigurationChange(expectedIndex, "cluster.yaml", text, "root", 0, null);
   }
 }

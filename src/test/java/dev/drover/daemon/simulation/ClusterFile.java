@@ -330,8 +330,12 @@ public final class ClusterFile {
       resources.add(primitive("spare", ""));
     }
     if (setup.has(Feature.ORDERED_CLONES)) {
-      resources.add("{clone: queues, options: {%s}, of: %s}".formatted(cloneStickiness(), primitive("queue", "")));
-      resources.add("{clone: workers, options: {%s}, of: %s}".formatted(cloneStickiness(), primitive("worker", "")));
+      resources.add(
+          "{clone: queues, options: {%s}, of: %s}"
+              .formatted(cloneStickiness(), primitive("queue", "")));
+      resources.add(
+          "{clone: workers, options: {%s}, of: %s}"
+              .formatted(cloneStickiness(), primitive("worker", "")));
     }
     if (setup.has(Feature.PROMOTABLE)) {
       resources.add(
@@ -471,7 +475,9 @@ public final class ClusterFile {
                 Setup.VM,
                 ", options: {remote-node: %s, remote-connect-timeout: 20s, allow-migrate: %s}"
                     .formatted(node, setup.has(Feature.LIVE_MIGRATION)))
-            .replace("{monitor: 10s}", isVmMonitored ? "{monitor: 10s}" : "{monitor: {interval: 10s, enabled: false}}")
+            .replace(
+                "{monitor: 10s}",
+                isVmMonitored ? "{monitor: 10s}" : "{monitor: {interval: 10s, enabled: false}}")
         : "{primitive: %s, agent: \"ocf:pacemaker:remote\", operations: {monitor: 30s}%s}"
             .formatted(
                 node,

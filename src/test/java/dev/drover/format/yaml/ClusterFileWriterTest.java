@@ -228,6 +228,8 @@ class ClusterFileWriterTest {
         resources:
           - primitive: web
             agent: systemd:nginx
+            options: {resource-stickiness: 0, migration-threshold: INFINITY, x-drover-retry-after: 0}
+            operations: {monitor: {interval: 10s, enabled: false}}
         """,
         ClusterFileWriter.write(
             CibReader.read(

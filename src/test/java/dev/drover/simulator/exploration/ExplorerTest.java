@@ -92,8 +92,8 @@ class ExplorerTest {
         .containsEntry("the network splits, a is fenced first", "moves to b, 2 s")
         .containsEntry("the network splits, the nodes fence each other", "stays down")
         .containsEntry("a loses power, fencing of a fails", "stays down")
-        .containsEntry("a enters standby, start of web fails on b", "stays down");
-    assertThat(result.result()).isEqualTo(Exploration.Result.PASSED);
+        .containsEntry("a enters standby, start of web fails on b", "moves to b, 13 s");
+    assertThat(result.result()).isEqualTo(Exploration.Result.STAYS_DOWN);
     assertThat(effects(result))
         .containsEntry("a enters standby, stop of web fails on a", "moves to b, 4 s")
         .containsEntry("a enters standby, stop of web fails on a (hangs)", "moves to b, 103 s");
@@ -159,7 +159,10 @@ class ExplorerTest {
 
   @Test
   void serviceWithoutMonitorStaysDown() throws InputException {
-    assertThat(explore(PAIR.replace(", operations: {monitor: 10s}", ""), 6).table().reasons())
+    assertThat(
+            explore(PAIR.replace("{monitor: 10s}", "{monitor: {interval: 10s, enabled: false}}"), 6)
+                .table()
+                .reasons())
         .contains("no monitor notices that web has died");
   }
 
@@ -168,6 +171,7 @@ class ExplorerTest {
     String cluster =
         """
         options: {fencing-enabled: false}
+        defaults: {operation: {enabled: false}}
         nodes: [a]
         resources:
           - {primitive: disk, agent: "systemd:disk"}
@@ -231,7 +235,9 @@ class ExplorerTest {
   @Test
   void waitsForRulesThatDependOnTheTime() throws InputException {
     String cluster =
-        PAIR.replace("10s}}", "10s}, options: {migration-threshold: 1, failure-timeout: 5min}}")
+        PAIR.replace(
+                "10s}}",
+                "10s}, options: {migration-threshold: 1, failure-timeout: 5min, x-drover-retry-after: 0}}")
             + "  - {locate: web, on: b, score: -INFINITY}\n";
 
     assertThat(effects(explore(cluster, 7)).get("monitor of web fails on a"))

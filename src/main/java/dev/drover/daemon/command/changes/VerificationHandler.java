@@ -231,7 +231,8 @@ public final class VerificationHandler {
             List.of(),
             List.of(),
             null,
-            stored.snapshot().nodes(), null,
+            stored.snapshot().nodes(),
+            null,
             state.configuration().fileDefaults()),
         runsOwnChecks);
   }
@@ -366,7 +367,8 @@ public final class VerificationHandler {
     }
     observeChange(
         guard.isUnconditional()
-            ? new ConfigurationFile(file.name(), file.text(), true, file.isRestored(), file.isWhole())
+            ? new ConfigurationFile(
+                file.name(), file.text(), true, file.isRestored(), file.isWhole())
             : file,
         after,
         affectedAgents(before, after.configuration()),

@@ -6,4 +6,3 @@
   %unless interface
   parameters: {ip: ${ip}, cidr_netmask: ${prefix-length}}
   %end
-  operations: {monitor: 10s}

@@ -6,6 +6,8 @@
   options:
     %unless ip
     priority: 10
+    # A failure counts for an hour. After the third on a node, the service moves.
+    failure-timeout: 1h
     %end
     # On another node, it signs only after a block that was made this long after its end. The clocks must be more exact.
     x-drover-handover-margin: 5s
@@ -17,7 +19,6 @@
     # The follower does not start while this file is missing, or names that address.
     x-drover-follower-key-file: ${follower-key-file}
     %end
-  operations: {monitor: 10s}
   checks:
     # A validator whose blocks stop, or fall behind those of the follower, has failed. A halted chain restarts nothing.
     block: {http: ${block-url}, block-time: ${chain}, interval: 5s, advances-within: 30s, max-behind: 3min}

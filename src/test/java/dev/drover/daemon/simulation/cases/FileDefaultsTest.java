@@ -1,17 +1,15 @@
 package dev.drover.daemon.simulation.cases;
 
-import java.util.Map;
-import dev.drover.state.LogEntry;
-import dev.drover.protocol.MessageCodec;
-import dev.drover.daemon.ClusterMember;
-import dev.drover.daemon.simulation.SimulatedMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.daemon.simulation.ReportedVersions;
+import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.levels.TestLevel;
+import dev.drover.protocol.MessageCodec;
+import dev.drover.state.LogEntry;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,8 +30,15 @@ class FileDefaultsTest {
     cluster.awaitLeader();
     cluster.runFor(Duration.ofSeconds(10));
     ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
-    byte[] entry = MessageCodec.encode(new LogEntry.ConfigurationChange(-1, "cluster.yaml", withJob(cluster), "ann", 0, null));
-    leader.loop().execute(() -> { var unused = leader.replica().append(entry); });
+    byte[] entry =
+        MessageCodec.encode(
+            new LogEntry.ConfigurationChange(-1, "cluster.yaml", withJob(cluster), "ann", 0, null));
+    leader
+        .loop()
+        .execute(
+            () -> {
+              var unused = leader.replica().append(entry);
+            });
     return cluster;
   }
 
@@ -80,7 +85,8 @@ class FileDefaultsTest {
       cluster.apply(withJob(cluster) + "# edited by a command\n");
       assertThat(keepsOrders(cluster)).isTrue();
 
-      cluster.succeed("config-apply", Map.of("name", "cluster.yaml", "text", withJob(cluster), "whole", ""));
+      cluster.succeed(
+          "config-apply", Map.of("name", "cluster.yaml", "text", withJob(cluster), "whole", ""));
 
       assertThat(keepsOrders(cluster)).isFalse();
     }

@@ -37,7 +37,10 @@ class StorageFencingTest {
       cluster.assertFenced("node1");
       assertThat(cluster.isRunning("peer", "node2")).as(cluster::log).isEqualTo(!isStorageOnly);
       if (isStorageOnly) {
-        assertThat(cluster.status()).contains("fencing has cut node1 off from its storage", "stonith confirm --it-is-off node1").doesNotContain("is-managed");
+        assertThat(cluster.status())
+            .contains(
+                "fencing has cut node1 off from its storage", "stonith confirm --it-is-off node1")
+            .doesNotContain("is-managed");
         cluster.succeed("fence-confirm", Map.of("node", "node1"));
         cluster.awaitRunning("peer", "node2");
       }
