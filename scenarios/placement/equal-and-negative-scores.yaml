@@ -5,6 +5,7 @@ about: >
   for which the sum of its scores is negative.
 cluster:
   options: {fencing-enabled: false}
+  defaults: {resource: {resource-stickiness: 0}}
   nodes: [a, b]
   resources:
     - {primitive: db, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}

@@ -38,7 +38,7 @@ class FirstCauseTest {
       why validator scenarios/ethereum-validator/client-outlasts-its-beacon-node.yaml | beacon is banned: it failed 2 times on pcmk1 | execution cannot
       why signer scenarios/role-commands/another-signer-is-detected.yaml | after a failure on ash | (ok)
       why new scenarios/migration/competes-with-a-start.yaml | new needs the capacity of old, which may stop only after new has started | cannot run
-      why small scenarios/placement/large-resource-first.yaml | it started there, because of a lack of capacity on a | already
+      why small scenarios/placement/large-resource-first.yaml | a lacks capacity | already
       simulate --timeline scenarios/guests/connected-guest-moves-live.yaml | migrate from machine b it moves from a | may run only once
       simulate --timeline scenarios/clones/fewer-than-clone-min.yaml | stop web a dbs must start first with at least | stop web a no more
       simulate --timeline scenarios/tickets/fence-the-promoted.yaml | ticket was revoked | deadman

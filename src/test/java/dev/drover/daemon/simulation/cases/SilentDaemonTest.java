@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation.cases;
 
+import dev.drover.daemon.simulation.Setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.simulation.ScriptedCluster;
@@ -13,6 +14,30 @@ import org.junit.jupiter.api.Test;
 /** Tests the status while a daemon sends heartbeats, but no report. */
 @Tag(TestLevel.SWEEPS)
 class SilentDaemonTest {
+  /** The node may still run its services, so they must not start elsewhere. */
+  @Test
+  void nodeIsNotGivenUpWithoutFencing() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(3, 1))) {
+      cluster.start(
+          cluster
+              .configuration()
+              .replace("locate: web, on: n1", "locate: web, on: w1")
+              .replace("fencing-action: reboot", "fencing-enabled: false"));
+      cluster.awaitRunning("web", "w1");
+      cluster.begin(Step.Kind.HANG_DISK, "w1", "all");
+      Runnable endStandby = cluster.begin(Step.Kind.STANDBY, "w1");
+      cluster.runFor(Duration.ofSeconds(4));
+      endStandby.run();
+      cluster.runFor(Duration.ofSeconds(4));
+      cluster.beginFor(Step.Kind.KILL_DAEMON, cluster.awaitLeader(), Duration.ofSeconds(2));
+      cluster.awaitLog("deciding without a report of w1");
+
+      cluster.runFor(Duration.ofMinutes(2));
+
+      assertThat(cluster.log()).doesNotContain("w1 counts as lost", "w1: lost");
+    }
+  }
+
   @Test
   void nodeIsAProblemUntilItReports() {
     try (ScriptedCluster cluster = ScriptedCluster.started(5)) {
