@@ -16,6 +16,7 @@ scenario: no-failback-to-preferred-node
 # why web: web runs on n2: it moved there at 2026-01-01 00:00:06Z, after n1 was fenced; it stays because of its `resource-stickiness`.
 # why n1: n1 runs pdu; n1 was fenced at 2026-01-01 00:00:05Z, because peer is no longer part of the cluster, and has returned.
 cluster:
+  defaults: {resource: {resource-stickiness: 0}}
   nodes: [n1, n2]
   resources:
     - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, options: {resource-stickiness: 100}}
@@ -484,6 +485,7 @@ scenario: equal-scores
 # why web: web runs on n1: n2 has the same score of 0, and it runs on n1 already.
 # why app: app runs on n2: n1 has the same score of 0, and fewer resources were placed on n2 (placement-strategy=default).
 cluster:
+  defaults: {resource: {resource-stickiness: 0}}
   nodes: [n1, n2]
   resources:
     - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
@@ -509,7 +511,7 @@ steps:
   - when: [standby: n1]
 ---
 scenario: idle-node-is-fenced
-# why web: web runs on n1: it was there already, and n2 was fenced at 2026-01-01 00:00:04Z.
+# why web: web runs on n1: it was there already, and n2 was fenced at 2026-01-01 00:00:05Z.
 cluster:
   nodes: [n1, n2]
   resources:
@@ -520,7 +522,7 @@ steps:
   - when: [loses-power: n2]
 ---
 scenario: operator-confirms-that-node-is-off
-# why n1: n1 was confirmed to be off by an operator at 2026-01-01 00:01:27Z.
+# why n1: n1 was confirmed to be off by an operator at 2026-01-01 00:01:28Z.
 cluster:
   nodes: [n1, n2]
   resources:
@@ -579,7 +581,7 @@ steps:
   - when: [{fence-device-fails: san}]
 ---
 scenario: check-fails-on-all-nodes
-# why app: app runs on n2: it keeps restarting, last at 2026-01-01 00:19:47Z, because its check `up` fails on n1 and n2.
+# why app: app runs on n2: it keeps restarting, last at 2026-01-01 00:18:20Z, because its check `up` fails on n1 and n2.
 cluster:
   nodes: [n1, n2]
   defaults: {resource: {resource-stickiness: 100, migration-threshold: 2}}
@@ -604,7 +606,7 @@ steps:
   - when: [{check: {name: up}}, {time-passes: 2min}]
 ---
 scenario: check-of-a-member-fails-on-all-nodes
-# why site: site runs on n2: app keeps restarting, last at 2026-01-01 00:19:50Z, because its check `up` fails on n1 and n2.
+# why site: site runs on n2: app keeps restarting, last at 2026-01-01 00:18:23Z, because its check `up` fails on n1 and n2.
 # why ip: ip runs on n2: it moved there at 2026-01-01 00:01:50Z, after the check `up` of app failed on n1.
 cluster:
   nodes: [n1, n2]
@@ -617,7 +619,7 @@ steps:
   - when: [{check: {name: up, fails: true}}, {time-passes: 20min}]
 ---
 scenario: check-of-a-clone-fails-on-all-nodes
-# why apps: apps runs on n1 and n2: app keeps restarting, last at 2026-01-01 00:19:47Z, because its check `up` fails on n1 and n2.
+# why apps: apps runs on n1 and n2: app keeps restarting, last at 2026-01-01 00:16:57Z, because its check `up` fails on n1 and n2.
 cluster:
   nodes: [n1, n2]
   defaults: {resource: {resource-stickiness: 100, migration-threshold: 2}}
@@ -629,7 +631,7 @@ steps:
   - when: [{check: {name: up, fails: true}}, {time-passes: 20min}]
 ---
 scenario: check-of-one-instance-keeps-failing
-# why apps: apps runs on n1 and n2: app keeps restarting, last at 2026-01-01 00:19:47Z, because a check fails on n1 (check `up` failed: no response).
+# why apps: apps runs on n1 and n2: app keeps restarting, last at 2026-01-01 00:16:57Z, because a check fails on n1 (check `up` failed: no response).
 cluster:
   nodes: [n1, n2]
   defaults: {resource: {resource-stickiness: 100}}

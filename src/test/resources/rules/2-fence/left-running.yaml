@@ -11,7 +11,7 @@
     given: [{OnlyIsolated: n1}]
     concludes: [{NodeReturnAwaited: [n1, false]}]
   silent:
-    - given: [{LeftWithRunningServices: n1}]
+    - without: OnlyIsolated
 
 "A node that left with running services and cannot be fenced must return or be confirmed down":
   fires:

@@ -47,7 +47,7 @@ class ParameterReloadTest {
 
   private void replaceInConfiguration(String from, String to) throws Exception {
     fixture.controller.configurationChanged(
-        ClusterFileReader.read(CLUSTER.replace(from, to), "reloads.yaml").configuration(),
+        ClusterFileReader.read(CLUSTER.replace(from, to), "reloads.yaml").configuration().withFileDefaults(null),
         ControllerFixture.NOW);
   }
 

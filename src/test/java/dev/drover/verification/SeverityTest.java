@@ -32,7 +32,7 @@ class SeverityTest {
   void dangersComeFirstAndRepeatedAdviceIsFolded() throws InputException {
     List<Finding> findings =
         find(
-            "migration-threshold: 5 => migration-threshold: INFINITY",
+            "resource-stickiness: 100 => resource-stickiness: 0",
             "option: stop-all-resources: true",
             "critical: true => requires: quorum");
     assertThat(VerificationReport.describe(findings, StatePositionFinder.NONE, 3))
