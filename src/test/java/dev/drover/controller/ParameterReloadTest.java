@@ -47,7 +47,9 @@ class ParameterReloadTest {
 
   private void replaceInConfiguration(String from, String to) throws Exception {
     fixture.controller.configurationChanged(
-        ClusterFileReader.read(CLUSTER.replace(from, to), "reloads.yaml").configuration().withFileDefaults(null),
+        ClusterFileReader.read(CLUSTER.replace(from, to), "reloads.yaml")
+            .configuration()
+            .withFileDefaults(null),
         ControllerFixture.NOW);
   }
 

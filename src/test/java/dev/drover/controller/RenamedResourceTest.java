@@ -73,7 +73,8 @@ class RenamedResourceTest {
   private static Configuration renamed() throws Exception {
     return ClusterFileReader.read(
             CLUSTER.replace("primitive: disk", "primitive: volume"), "site.yaml")
-        .configuration().withFileDefaults(null);
+        .configuration()
+        .withFileDefaults(null);
   }
 
   /** Returns the operations except deletions, and requires that no two of them overlap. */

@@ -1,9 +1,9 @@
 package dev.drover.daemon.simulation.cases;
 
-import dev.drover.daemon.simulation.Setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.simulation.ScriptedCluster;
+import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.levels.TestLevel;
 import java.time.Duration;
