@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/schema/scenario.schema.json
 scenario: address-leaves-a-broken-proxy
-about: An instance that keeps dying gives up its node, because the address that must run with it can then move.
+about: An instance that keeps dying gives up its node, because the address that must run with it can then move. Later it is tried again.
 cluster:
   nodes: [a, b]
   witnesses: [w]
@@ -21,4 +21,9 @@ steps:
       - dies: {resource: proxy, on: a}
       - time-passes: 20s
     then:
+      - {runs: address, on: b}
+  - when:
+      - time-passes: 1min
+    then:
+      - {runs: proxy, on: [a, b]}
       - {runs: address, on: b}

@@ -18,6 +18,25 @@
     - with: {BlockingFailure: [web, n2]}
     - with: {OtherSignerDetected: [web, n2]}
 
+"A cleanly stopped instance that has reached the default threshold of its clone awaits a retry":
+  fires:
+    given:
+      - DefaultCloneThreshold: proxy
+      - Resource: {id: proxy, kind: PRIMITIVE, failCountName: proxy, options: {x-drover-retry-after: 10s, migration-threshold: "3"}}
+      - CurrentFailCount: [proxy, n1, 3]
+      - Online: n1
+    concludes: [{AwaitsRetry: [proxy, n1, 10000]}]
+  silent:
+    - without: DefaultCloneThreshold
+    - changed: {CurrentFailCount: [proxy, n1, 2]}
+    - with: {Active: [proxy, n1, STARTED]}
+    - with: {RoleLimit: [proxy, STOPPED, target-role=Stopped]}
+    - with: {MustNotBePlaced: [proxy, stop-all-resources]}
+    - with: {FailureResponse: [{resource: proxy}, STOP]}
+    - with: {FailedResult: [{resource: proxy, operation: stop}]}
+    - with: {BlockingFailure: [proxy, n1]}
+    - with: {OtherSignerDetected: [proxy, n2]}
+
 "The pause before a retry doubles with each recent retry":
   fires:
     given:
@@ -35,6 +54,6 @@
       - RetryAt: [web, n1, 5040]
       - CurrentTime: 5040
       - RecordedResult: {historyId: web@n1, resource: web, node: n1}
-    concludes: [{ClearFailCount: [web@n1, n1, "it runs nowhere, and is tried again"]}]
+    concludes: [{ClearFailCount: [web@n1, n1, "it is tried again after its pause"]}]
   silent:
     - changed: {CurrentTime: 5039}

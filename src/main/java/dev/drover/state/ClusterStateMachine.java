@@ -258,6 +258,10 @@ public final class ClusterStateMachine {
   }
 
   private void applyStatus(long index, LogEntry.StatusChange change) {
+    // The cluster has gone back. At the next upgrade, its failures until then must not count.
+    if (change.knowsFileDefaults() == null && snapshot.fileDefaults() != null) {
+      replaceSnapshot(snapshot.withFileDefaults(null));
+    }
     snapshot =
         snapshot.withStatus(
             index,

@@ -99,6 +99,7 @@ public sealed interface LogEntry {
    * @param problems the positions of events that an operator should look at, from 0; null in data
    *     of an older release
    * @param authors the operators of commands, by the text of their events; null if there is none
+   * @param knowsFileDefaults null if the leader was of release 0.7.0
    */
   record StatusChange(
       StatusPatch patch,
@@ -106,8 +107,20 @@ public sealed interface LogEntry {
       @StoredName("fencings") List<FencingRecord> fencingRecords,
       @StoredName("at") long time,
       @Nullable List<Integer> problems,
-      @Nullable Map<String, String> authors)
+      @Nullable Map<String, String> authors,
+      @Nullable Boolean knowsFileDefaults)
       implements LogEntry {
+
+    /** Creates a change of this release. */
+    public StatusChange(
+        StatusPatch patch,
+        List<String> events,
+        List<FencingRecord> fencingRecords,
+        long time,
+        @Nullable List<Integer> problems,
+        @Nullable Map<String, String> authors) {
+      this(patch, events, fencingRecords, time, problems, authors, true);
+    }
 
     /** Creates a change without fencing records and problems. */
     public StatusChange(StatusPatch patch, List<String> events, long time) {

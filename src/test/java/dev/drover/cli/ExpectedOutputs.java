@@ -48,7 +48,7 @@ final class ExpectedOutputs {
       constraint ref: web prefers node1
       events: web on node1
       explain: is a finding
-      explore: violation in
+      explore: INCOMPLETE: no violation in
       stonith confirm: done
       history: by node
       inspect facts: of the type Active
@@ -142,10 +142,12 @@ final class ExpectedOutputs {
     if (expected == null) {
       return "add to ExpectedOutputs what the examples of `" + name + "` print, such as\n" + result;
     }
+    // The cluster of the examples has an ungranted ticket, and a node without a fencing device.
+    String exitCode = name.equals("explore") ? "1\n" : "0\n";
     boolean isAsExpected =
         expected.isEmpty()
             ? result.equals("0\n")
-            : result.startsWith("0\n")
+            : result.startsWith(exitCode)
                 && Stream.of(expected.split(" \\| ", -1)).anyMatch(result::contains);
     return isAsExpected ? "" : "expected `" + expected + "`, found\n" + result;
   }

@@ -94,7 +94,7 @@ class PcsDifferentialTest {
     recording = new PcsRecording();
     drover = new CommandLine(new Drover(), new RecordedAgents());
     original = read(recording.cib());
-    clusterFile = ClusterFileWriter.write(original);
+    clusterFile = ClusterFileWriter.writeSettings(original);
   }
 
   @TestFactory
@@ -247,6 +247,7 @@ class PcsDifferentialTest {
                 "cluster.xml",
                 warning -> {})
             : ClusterFileReader.read(text, "cluster.yaml"))
-        .configuration();
+        .configuration()
+        .withFileDefaults(null);
   }
 }

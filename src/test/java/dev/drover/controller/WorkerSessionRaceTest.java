@@ -13,6 +13,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.FencingAssignment;
 import dev.drover.protocol.LeaderToken;
 import dev.drover.protocol.NodeReport;
 import dev.drover.state.OperationHistoryWriter;
@@ -21,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests events that reach a guest or remote node while its machine or connection changes. */
 class WorkerSessionRaceTest {
@@ -81,6 +84,30 @@ class WorkerSessionRaceTest {
 
     assertThat(next.node("w").session()).isEqualTo(SessionState.LOST);
     assertThat(next.node("w").activeResources()).contains("web");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void signerOnAGuestWaitsUntilItsHostHasLostPower(boolean isStorageOnly) throws Exception {
+    ControllerFixture fixture = runningGuest();
+    fixture.configure(
+        GUEST
+            .replace("INFINITY", "100")
+            .replace("test:web\"", "test:web\", options: {x-drover-handover-margin: 5s}"));
+    fixture.finishOperations();
+    assertThat(fixture.node("w").activeResources()).contains("web");
+
+    fixture.controller.nodeLost("a", NOW);
+    FencingAssignment fencing = fixture.pendingFencings.values().iterator().next();
+    if (isStorageOnly) {
+      fixture.controller.nodeIsolated(fencing, "by power", NOW);
+    } else {
+      fixture.controller.fencingFinished(fencing, true, "by power", NOW);
+    }
+    fixture.finishOperations();
+
+    assertThat(fixture.node("w").findClaim("web") != null).isEqualTo(isStorageOnly);
+    assertThat(fixture.node("b").activeResources().contains("vm")).isEqualTo(!isStorageOnly);
   }
 
   @Test

@@ -169,6 +169,32 @@ class UpgradedDefaultsTest {
     assertThat(run.runStep(3)).last().asString().startsWith("start web");
   }
 
+  @Test
+  void earlierFailuresStopNoInstanceWhenAnotherOneFails() throws InputException {
+    String dies = "{dies: {resource: proxy, on: %1$s}}, {time-passes: 20s}";
+    String threeFailures = String.join(", ", dies, dies, dies);
+    String text =
+        """
+        scenario: upgrade
+        cluster:
+          nodes: [a, b]
+          witnesses: [w]
+          resources:
+            - clone: proxies
+              of: {primitive: proxy, agent: "systemd:haproxy", operations: {monitor: 10s}}
+            - {primitive: web, agent: "systemd:web"}
+            - {primitive: power, agent: "stonith:fence_apc", parameters: {pcmk_host_list: "a,b"}}
+          constraints: [{colocate: web, with: proxies, score: INFINITY}]
+        steps:
+          - when: [{time-passes: 1min}, %s]
+          - when: [%s]
+        """
+            .formatted(threeFailures.formatted("a"), threeFailures.formatted("b"));
+    Run run = new Run(ScenarioReader.read(text, "upgrade.yaml", Path.of("")), 1).upgrade();
+
+    assertThat(run.runStep(1)).isNotEmpty().noneMatch(action -> action.endsWith(" on a"));
+  }
+
   @TestFactory
   @Tag(TestLevel.SWEEPS)
   Stream<DynamicTest> upgradeChangesNothingAtTheEndOfAnyScenario() {

@@ -256,6 +256,21 @@ class ClusterStateMachineTest {
   }
 
   @Test
+  void defaultsOfAFileEndUnderALeaderOfTheLastRelease() {
+    configure(1, 0);
+    stateMachine.apply(2, new LogEntry.OverrideChange(List.of(), "Drover", 0, null, true));
+    StatusPatch nothing =
+        StatusPatch.between(stateMachine.snapshot().status(), stateMachine.snapshot().status());
+
+    stateMachine.apply(3, new LogEntry.StatusChange(nothing, List.of(), 0));
+    assertThat(stateMachine.state().configuration().fileDefaults()).isNotNull();
+
+    stateMachine.apply(
+        4, new LogEntry.StatusChange(nothing, List.of(), List.of(), 0, List.of(), null, null));
+    assertThat(stateMachine.state().configuration().fileDefaults()).isNull();
+  }
+
+  @Test
   void keepsLatestFencingRecords() {
     StatusPatch nothing =
         StatusPatch.between(stateMachine.snapshot().status(), stateMachine.snapshot().status());

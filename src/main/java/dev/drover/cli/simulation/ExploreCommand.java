@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
       "Without a file, the command reads the state and the rules of the running cluster, and changes nothing."
     },
     sortOptions = false,
-    footer = {"  drover explore cluster.yaml", "  drover explore --faults 2 --max-sequences 50"})
+    footer = {"  drover explore cluster.yaml", "  drover explore"})
 public final class ExploreCommand implements Callable<Integer>, Watchable {
   private static final int MAX_FAULTS = 10;
   private static final int MAX_SEQUENCES = 5_000_000;

@@ -38,6 +38,7 @@ public final class DefaultSettings {
 
   private final Map<String, Map<String, String>> options = new HashMap<>();
   private final Map<String, List<OperationConfig>> monitors = new HashMap<>();
+  private final Set<String> cloned = new HashSet<>();
 
   private DefaultSettings() {}
 
@@ -51,9 +52,11 @@ public final class DefaultSettings {
     DefaultSettings settings = new DefaultSettings();
     Map<String, String> general = SettingSet.combine(configuration.resourceDefaults());
     Set<String> followed = findFollowed(configuration);
+    Set<String> companions = Companions.in(configuration);
     for (ResourceConfig resource : configuration.resources()) {
       if (isService(resource)) {
-        settings.add(resource, general, optionsOf(resource, general, followed));
+        settings.addOptions(resource, optionsOf(resource, general, followed), companions);
+        settings.addMonitors(resource, general, isPromotableClone(resource, general));
       } else if (resource.kind() == ResourceKind.PRIMITIVE) {
         settings.options.put(resource.id(), Map.of(STICKINESS, "1"));
       }
@@ -105,7 +108,7 @@ public final class DefaultSettings {
   private static boolean gainsByLeaving(
       ResourceConfig outermost, Map<String, String> general, Set<String> followed) {
     if (outermost.kind() == ResourceKind.CLONE) {
-      return !ResourceConfig.isPromotable(inherit(outermost, general))
+      return !isPromotableClone(outermost, general)
           && outermost.selfAndDescendants().anyMatch(part -> followed.contains(part.id()));
     }
     return outermost.selfAndDescendants().allMatch(part -> GuestNodeConfig.of(part).isEmpty());
@@ -117,12 +120,21 @@ public final class DefaultSettings {
     return values;
   }
 
-  private void add(ResourceConfig outermost, Map<String, String> general, Map<String, String> own) {
-    outermost.selfAndDescendants().forEach(part -> options.put(part.id(), own));
-    boolean isPromotable =
-        outermost.kind() == ResourceKind.CLONE
-            && ResourceConfig.isPromotable(inherit(outermost, general));
-    addMonitors(outermost, general, isPromotable);
+  static boolean isPromotableClone(ResourceConfig outermost, Map<String, String> general) {
+    return outermost.kind() == ResourceKind.CLONE
+        && ResourceConfig.isPromotable(inherit(outermost, general));
+  }
+
+  private void addOptions(
+      ResourceConfig outermost, Map<String, String> values, Set<String> companions) {
+    Map<String, String> withoutThreshold = new LinkedHashMap<>(values);
+    withoutThreshold.remove(THRESHOLD);
+    for (String part : outermost.selfAndDescendants().map(ResourceConfig::id).toList()) {
+      options.put(part, companions.contains(part) ? withoutThreshold : values);
+      if (outermost.kind() == ResourceKind.CLONE) {
+        cloned.add(part);
+      }
+    }
   }
 
   private void addMonitors(ResourceConfig resource, Map<String, String> outer, boolean promotable) {
@@ -186,6 +198,11 @@ public final class DefaultSettings {
   /** Returns the options of a resource that apply where nothing else sets them. */
   public Map<String, String> optionsOf(String resource) {
     return options.getOrDefault(resource, Map.of());
+  }
+
+  /** Whether a resource is part of a cloned service. */
+  public boolean isCloned(String resource) {
+    return cloned.contains(resource);
   }
 
   /** Returns a monitor for each role for which a primitive states none. */

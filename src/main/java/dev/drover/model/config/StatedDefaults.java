@@ -59,10 +59,14 @@ public final class StatedDefaults {
     List<ResourceConfig> resources = new ArrayList<>();
     for (ResourceConfig outermost : configuration.resources()) {
       Map<String, String> values = SettingSet.combine(outermost.meta());
-      Map<String, String> implied = defaults.optionsOf(outermost.id());
       boolean hasConditions = outermost.meta().stream().anyMatch(set -> set.condition() != null);
       Predicate<String> isDefault =
-          name -> !general.contains(name) && Objects.equals(values.get(name), implied.get(name));
+          name ->
+              !general.contains(name)
+                  && outermost
+                      .selfAndDescendants()
+                      .map(part -> defaults.optionsOf(part.id()).get(name))
+                      .allMatch(implied -> Objects.equals(values.get(name), implied));
       resources.add(
           hasConditions
               ? outermost
@@ -100,7 +104,24 @@ public final class StatedDefaults {
     }
     List<SettingSet> sets = new ArrayList<>(outermost.meta());
     sets.add(SettingSet.unconditional(outermost.id() + "-defaults", values));
-    return outermost.with(sets, outermost.utilization(), outermost.members());
+    List<ResourceConfig> members = outermost.members();
+    if (configuration.fileDefaults() != null && values.containsKey(DefaultSettings.THRESHOLD)) {
+      members = members.stream().map(this::withOwnThreshold).toList();
+    }
+    return outermost.with(sets, outermost.utilization(), members);
+  }
+
+  /** Keeps a member that has no threshold from inheriting that of its group. */
+  private ResourceConfig withOwnThreshold(ResourceConfig member) {
+    if (defaults.optionsOf(member.id()).containsKey(DefaultSettings.THRESHOLD)
+        || SettingSet.combine(member.meta()).containsKey(DefaultSettings.THRESHOLD)) {
+      return member;
+    }
+    List<SettingSet> sets = new ArrayList<>(member.meta());
+    sets.add(
+        SettingSet.unconditional(
+            member.id() + "-defaults", Map.of(DefaultSettings.THRESHOLD, "INFINITY")));
+    return member.with(sets, member.utilization(), member.members());
   }
 
   private ResourceConfig withMonitors(ResourceConfig resource) {

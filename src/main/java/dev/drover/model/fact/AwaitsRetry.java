@@ -4,7 +4,7 @@ import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A primitive runs nowhere because of its failures, and may be tried again on a node.
+ * A primitive is stopped because of its failures, and may be tried again on a node.
  *
  * @param resource the primitive's base name
  * @param node the node's id

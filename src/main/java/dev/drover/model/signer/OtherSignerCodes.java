@@ -3,12 +3,13 @@ package dev.drover.model.signer;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.config.SignerOptions;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** Reads the exit codes with which a unit's process says that it has detected another signer. */
 public final class OtherSignerCodes {
-  public static final String OPTION = "x-drover-other-signer-exit-codes";
+  public static final String OPTION = SignerOptions.OTHER_SIGNER_EXIT_CODES;
 
   private static final int MAX_CODE = 255;
 

@@ -10,6 +10,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ContainerConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.config.SignerOptions;
 import dev.drover.model.fact.ValueParser;
 import java.time.Duration;
 import java.util.HashMap;
@@ -37,7 +38,7 @@ public record SignerConfig(
     ValidatorKey key) {
 
   /** The resource option that turns the handover on. */
-  public static final String MARGIN = "x-drover-handover-margin";
+  public static final String MARGIN = SignerOptions.HANDOVER_MARGIN;
 
   /** The resource option that names the attribute, if the cluster follows several chains. */
   public static final String ATTRIBUTE = "x-drover-handover-attribute";

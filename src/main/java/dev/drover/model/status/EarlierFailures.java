@@ -46,7 +46,8 @@ public final class EarlierFailures {
     Map<String, String> options = new LinkedHashMap<>(settings.optionsOf(resource));
     long laterFailures =
         status.nodes().stream().mapToLong(node -> countLater(resource, node)).max().orElse(0);
-    if (laterFailures < DefaultSettings.FAILURES_PER_NODE && hasEarlierFailures(resource)) {
+    if ((laterFailures < DefaultSettings.FAILURES_PER_NODE && hasEarlierFailures(resource))
+        || (settings.isCloned(resource) && wouldStopAnInstance(resource))) {
       options.remove(DefaultSettings.THRESHOLD);
     }
     if (defaults.down().contains(resource) && laterFailures == 0 && !hasStartedSince(resource)) {
@@ -57,12 +58,21 @@ public final class EarlierFailures {
 
   private boolean hasEarlierFailures(String primitive) {
     return status.nodes().stream()
-        .anyMatch(
-            node -> {
-              FailCount all =
-                  FailCount.read(node.attributes(), InstanceName::primitiveOf).get(primitive);
-              return all != null && all.count().value() > countLater(primitive, node);
-            });
+        .anyMatch(node -> countAll(primitive, node) > countLater(primitive, node));
+  }
+
+  /** Whether a node with an active instance reaches the threshold only by earlier failures. */
+  private boolean wouldStopAnInstance(String primitive) {
+    return status.nodes().stream()
+        .filter(node -> countAll(primitive, node) >= DefaultSettings.FAILURES_PER_NODE)
+        .filter(node -> countLater(primitive, node) < DefaultSettings.FAILURES_PER_NODE)
+        .flatMap(node -> node.activeResources().stream())
+        .anyMatch(name -> InstanceName.primitiveOf(name).equals(primitive));
+  }
+
+  private static long countAll(String primitive, NodeState node) {
+    FailCount all = FailCount.read(node.attributes(), InstanceName::primitiveOf).get(primitive);
+    return all == null ? 0 : all.count().value();
   }
 
   private long countLater(String primitive, NodeState node) {

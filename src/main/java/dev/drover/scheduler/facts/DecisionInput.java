@@ -204,6 +204,7 @@ public final class DecisionInput {
       facts.add(new RemovedRemoteNode(name));
     }
     facts.addAll(definitions.agentStandards());
+    facts.addAll(definitions.defaultCloneThresholds());
     return facts;
   }
 

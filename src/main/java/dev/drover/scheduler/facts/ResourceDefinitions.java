@@ -7,6 +7,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.CloneAgentStandard;
+import dev.drover.model.fact.DefaultCloneThreshold;
 import dev.drover.model.fact.Resource;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.EarlierFailures;
@@ -34,6 +35,7 @@ final class ResourceDefinitions {
   private final DefaultSettings defaultSettings;
   private final EarlierFailures earlierFailures;
   private final Set<String> retriedByDefault = new HashSet<>();
+  private final List<DefaultCloneThreshold> defaultCloneThresholds = new ArrayList<>();
   private final Instant now;
   private final Map<String, Map<String, String>> options = new LinkedHashMap<>();
   private final MapInterner optionInterner = new MapInterner();
@@ -63,7 +65,14 @@ final class ResourceDefinitions {
     if (!resolved.containsKey(DefaultSettings.RETRY_AFTER)) {
       retriedByDefault.add(resource.id());
     }
-    earlierFailures.defaultOptionsOf(resource.id()).forEach(resolved::putIfAbsent);
+    Map<String, String> unstated = earlierFailures.defaultOptionsOf(resource.id());
+    if (inClone
+        && resource.agent() != null
+        && unstated.containsKey(DefaultSettings.THRESHOLD)
+        && !resolved.containsKey(DefaultSettings.THRESHOLD)) {
+      defaultCloneThresholds.add(new DefaultCloneThreshold(resource.id()));
+    }
+    unstated.forEach(resolved::putIfAbsent);
     Map<String, String> resolvedOptions = optionInterner.intern(resolved);
     options.put(resource.id(), resolvedOptions);
     AgentId agent = resource.agent();
@@ -146,6 +155,10 @@ final class ResourceDefinitions {
   }
 
   /** Returns the standards of the agents in each clone. */
+  List<DefaultCloneThreshold> defaultCloneThresholds() {
+    return defaultCloneThresholds;
+  }
+
   Set<CloneAgentStandard> agentStandards() {
     return agentStandards;
   }

@@ -35,6 +35,10 @@ public final class SimulatedAgents {
   private static final OperationResult STALLED =
       new OperationResult(OperationResult.DONE, InjectedFaults.GENERIC_ERROR, "makes no progress");
 
+  /** The reason tells a crash from the regular end of a job. */
+  private static final OperationResult DIED =
+      new OperationResult(OperationResult.DONE, OcfExitCode.NOT_RUNNING, "it has died");
+
   private final SimulatedMachines machines;
   private final InjectedFaults faults;
 
@@ -103,7 +107,11 @@ public final class SimulatedAgents {
     switch (action.task().known()) {
       case MONITOR -> {
         faults.log().serviceInspected(service, node);
-        return runMonitor(service, node);
+        boolean hasDied =
+            entry.intervalMs() > 0
+                && entry.expectedRc() != OcfExitCode.NOT_RUNNING
+                && !currentRole.isActive();
+        return hasDied ? DIED : runMonitor(service, node);
       }
       case START -> {
         if (isUnreachable(service)) {

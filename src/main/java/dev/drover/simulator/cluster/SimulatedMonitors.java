@@ -4,6 +4,9 @@ import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.transition.OperationEffects;
 import dev.drover.controller.transition.OperationEffects.FailureCounter;
 import dev.drover.model.Role;
+import dev.drover.model.status.ClusterMemory;
+import dev.drover.model.status.DefaultMonitor;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
@@ -94,9 +97,18 @@ public final class SimulatedMonitors {
   }
 
   private boolean hasFailed(DueMonitor due) {
-    return !agents
-        .runMonitor(due.operation.resource(), due.node)
-        .isAsExpected(Task.MONITOR, due.operation.exitCode());
+    OperationResult result = agents.runMonitor(due.operation.resource(), due.node);
+    return !result.isAsExpected(Task.MONITOR, due.operation.exitCode()) && counts(due);
+  }
+
+  /** A default monitor does not count if it has never found its service running. */
+  private static boolean counts(DueMonitor due) {
+    ClusterMemory memory = due.partition.state().status().memory();
+    return memory
+        .findDefaultMonitor(
+            InstanceName.primitiveOf(due.operation.resource()), due.operation.intervalMs())
+        .map(DefaultMonitor::hasSucceeded)
+        .orElse(true);
   }
 
   private List<AgentSetsAttribute> changingWrites(DueMonitor due) {
