@@ -48,7 +48,7 @@ final class ExpectedOutputs {
       constraint ref: web prefers node1
       events: web on node1
       explain: is a finding
-      explore: INCOMPLETE: no violation in
+      explore: violation in
       stonith confirm: done
       history: by node
       inspect facts: of the type Active
@@ -142,8 +142,9 @@ final class ExpectedOutputs {
     if (expected == null) {
       return "add to ExpectedOutputs what the examples of `" + name + "` print, such as\n" + result;
     }
-    // The cluster of the examples has an ungranted ticket, and a node without a fencing device.
-    String exitCode = name.equals("explore") ? "1\n" : "0\n";
+    // The file of the examples has an ungranted ticket, and a node without a fencing device.
+    boolean mayFail = name.equals("explore") && result.contains("Even without a fault");
+    String exitCode = mayFail ? "1\n" : "0\n";
     boolean isAsExpected =
         expected.isEmpty()
             ? result.equals("0\n")

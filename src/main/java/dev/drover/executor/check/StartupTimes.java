@@ -23,6 +23,12 @@ public final class StartupTimes {
     return check.startup().multipliedBy(factor);
   }
 
+  /** Returns that time after a number of runs in which the check never passed. */
+  public static Duration after(CheckConfig check, int failedRuns) {
+    long factor = check.statesStartup() ? 1 : (long) Math.min(MAX_FACTOR, Math.pow(2, failedRuns));
+    return check.startup().multipliedBy(factor);
+  }
+
   /** Doubles the time, because a check has failed without having passed. */
   void ranOut(String resource, CheckConfig check) {
     factors.put(

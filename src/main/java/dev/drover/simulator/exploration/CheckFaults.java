@@ -1,5 +1,6 @@
 package dev.drover.simulator.exploration;
 
+import dev.drover.executor.check.StartupTimes;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
@@ -164,12 +165,17 @@ final class CheckFaults {
         active.check().name(), active.service(), node, false, value.toPlainString(), risePerMinute);
   }
 
-  /** Returns the time after which an unhealthy check has certainly counted as failed. */
-  static Duration timeToFail(CheckConfig check, boolean isStarting) {
+  /**
+   * Returns the time after which an unhealthy check has certainly counted as failed.
+   *
+   * @param restarts how often its service may have been restarted for it
+   */
+  static Duration timeToFail(CheckConfig check, int restarts) {
     Duration failures = check.interval().multipliedBy(check.failures() + 1L);
     Duration stall =
         mustRise(check) ? check.advancesWithin().plus(timeToCompare(check)) : Duration.ZERO;
-    return failures.plus(stall).plus(isStarting ? check.startup() : Duration.ZERO);
+    Duration startup = restarts == 0 ? Duration.ZERO : StartupTimes.after(check, restarts - 1);
+    return failures.plus(stall).plus(startup);
   }
 
   /** Returns the time in which all nodes have published two values. */

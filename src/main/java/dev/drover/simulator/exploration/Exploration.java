@@ -113,8 +113,8 @@ public record Exploration(
       return List.of(summary());
     }
     if (findings.isEmpty()) {
-      return Stream.concat(Stream.of(summary(), outages().sentence()), outages().verdict().stream())
-          .toList();
+      String sentence = outages().sentence(coverage.isComplete());
+      return Stream.concat(Stream.of(summary(), sentence), outages().verdict().stream()).toList();
     }
     // An unsafe fault has no downtime, so a good word about the outages would mislead.
     return Stream.concat(

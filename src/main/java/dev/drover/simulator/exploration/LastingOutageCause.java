@@ -7,6 +7,8 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.signer.SignerConfig;
+import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.PairObstacle;
@@ -144,6 +146,9 @@ final class LastingOutageCause {
     if (effect.kind() == Effect.Kind.KEEPS_FAILING) {
       return "give it a `migration-threshold`, and another node on which it may run";
     }
+    if (hasIsolatedSigner()) {
+      return "add a fencing device that cuts the power; without one, turn the node off, and run `drover stonith confirm`";
+    }
     if (effect.kind() == Effect.Kind.BLOCKED) {
       return "enable fencing, with a device for each node, and set no `on-fail: block`";
     }
@@ -173,6 +178,15 @@ final class LastingOutageCause {
         .findUnnoticedDeath()
         .map(EffectFinder.UnnoticedDeath::remedy)
         .orElseGet(() -> findRemedyForPlacement(view));
+  }
+
+  private boolean hasIsolatedSigner() {
+    return last.views().stream()
+        .flatMap(view -> view.state().status().nodes().stream())
+        .filter(node -> node.has(NodeFlag.ONLY_ISOLATED))
+        .flatMap(node -> node.activeResources().stream())
+        .map(InstanceName::primitiveOf)
+        .anyMatch(name -> service.selfAndDescendants().anyMatch(part -> part.id().equals(name)));
   }
 
   private String findRemedyForPlacement(PartitionView view) {

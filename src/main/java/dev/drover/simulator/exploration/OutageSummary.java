@@ -103,15 +103,20 @@ public record OutageSummary(FaultTable table, @Nullable Duration limit) {
         .toList();
   }
 
-  /** Returns the numbers in a sentence without a full stop. */
-  public String sentence() {
+  /**
+   * Returns the numbers in a sentence without a full stop.
+   *
+   * @param isComplete whether the search has tried all faults
+   */
+  public String sentence(boolean isComplete) {
     long lasting = countFaults(outage -> outage.downtime() == null);
     long counted = countAvoidablyLasting();
     Optional<String> longest =
         longest().stream().findFirst().map(group -> Outage.format(downtimeOf(group)));
     if (lasting == 0) {
+      String outages = isComplete ? "Every outage" : "Every outage in the table";
       return longest
-          .map(time -> "Every outage ends, the longest after " + time)
+          .map(time -> outages + " ends, the longest after " + time)
           .orElse("No fault in the table causes an outage");
     }
     return "%s service stays down after %d of the faults (%s)%s"

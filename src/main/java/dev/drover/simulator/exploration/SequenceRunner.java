@@ -185,13 +185,13 @@ final class SequenceRunner {
    */
   private static Optional<Duration> findCheckFailure(
       List<ActiveCheck> checks, List<StepReport> reports, Duration limit) {
-    boolean hasWaited = reports.size() > 1;
+    int earlierWaits = reports.size() - 1;
     // After the first wait without a reaction, the service may still be within its startup time.
     if (reports.size() > 2 && reports.get(reports.size() - 1).stateChanges().isEmpty()) {
       return Optional.empty();
     }
     return checks.stream()
-        .map(active -> CheckFaults.timeToFail(active.check(), hasWaited))
+        .map(active -> CheckFaults.timeToFail(active.check(), earlierWaits))
         .max(Comparator.naturalOrder())
         .map(time -> time.compareTo(limit) < 0 ? time : limit);
   }

@@ -1,6 +1,7 @@
 package dev.drover.simulator.forecast;
 
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.Decision;
@@ -8,6 +9,7 @@ import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.PlannedChange;
 import dev.drover.model.plan.TimedWaits;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.task.Task;
 import dev.drover.rules.source.InvalidRulesException;
@@ -35,6 +37,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -98,7 +102,32 @@ public final class Forecaster {
   public Forecast run(List<ScenarioEvent> events, Collection<String> lostNodes) {
     ScenarioSimulator simulator = createSimulator();
     List<StepReport> steps = settle(simulator, events);
+    findWaitForRetry(steps)
+        .ifPresent(
+            wait -> steps.addAll(settle(simulator, List.of(new ScenarioEvent.TimePasses(wait)))));
     return new Forecast(start.cluster(), steps, lostNodes, simulator.machines().answering());
+  }
+
+  /** Returns the time until the rules decide again, if that may bring a lost service back. */
+  private Optional<Duration> findWaitForRetry(List<StepReport> steps) {
+    StepReport last = steps.get(steps.size() - 1);
+    boolean hasLostService =
+        !primitivesIn(last.servicesAfter())
+            .containsAll(primitivesIn(steps.get(0).servicesBefore()));
+    if (!hasLostService || !last.errors().isEmpty()) {
+      return Optional.empty();
+    }
+    return timeUntilFirst(
+        lastDecisions(steps)
+            .flatMap(each -> Stream.ofNullable(each.executionPolicy().timedWaits().nextDecision())),
+        last);
+  }
+
+  private static Set<String> primitivesIn(Map<String, Map<String, Role>> servicesByMachine) {
+    return servicesByMachine.values().stream()
+        .flatMap(services -> services.keySet().stream())
+        .map(InstanceName::primitiveOf)
+        .collect(Collectors.toSet());
   }
 
   /** Returns the decision about the state with which each forecast begins. */
@@ -270,11 +299,16 @@ public final class Forecaster {
   }
 
   private Optional<Duration> findWait(StepReport step) {
+    return timeUntilFirst(
+        step.views().stream()
+            .flatMap(view -> view.decision().executionPolicy().timedWaits().waits().stream())
+            .map(TimedWaits.Wait::until),
+        step);
+  }
+
+  private Optional<Duration> timeUntilFirst(Stream<Instant> ends, StepReport step) {
     Instant limit = start.startTime().plus(MAX_WAIT);
-    return step.views().stream()
-        .flatMap(view -> view.decision().executionPolicy().timedWaits().waits().stream())
-        .map(TimedWaits.Wait::until)
-        .filter(end -> end.isAfter(step.endTime()) && !end.isAfter(limit))
+    return ends.filter(end -> end.isAfter(step.endTime()) && !end.isAfter(limit))
         .min(Comparator.naturalOrder())
         .map(end -> Duration.between(step.endTime(), end).plusSeconds(1));
   }

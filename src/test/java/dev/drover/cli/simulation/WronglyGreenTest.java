@@ -48,6 +48,38 @@ class WronglyGreenTest {
   }
 
   @Test
+  void exploreWaitsForTheGrowingStartupTimeOfACheck() throws IOException {
+    String cluster =
+        """
+        nodes: [a, b]
+        witnesses: [w]
+        resources:
+          - {primitive: web, agent: "systemd:web", checks: {up: {http: "http://127.0.0.1/"}}}
+          - %s
+        """
+            .formatted(POWER);
+
+    assertThat(explore("", cluster).expect(0))
+        .containsPattern("check up of web fails on a +web: moves to b");
+  }
+
+  @Test
+  void exploreAdvisesAPowerSwitchForASignerWhoseStorageIsFenced() throws IOException {
+    String cluster =
+        """
+        nodes: [a, b]
+        witnesses: [w]
+        resources:
+          - {primitive: signer, agent: "systemd:signer", options: {x-drover-handover-margin: 5s}}
+          - {primitive: disks, agent: "stonith:fence_scsi", parameters: {pcmk_host_list: "a,b"}}
+        """;
+
+    assertThat(explore("", cluster).expect(1))
+        .contains("add a fencing device that cuts the power")
+        .doesNotContain("enable fencing, with a device for each node");
+  }
+
+  @Test
   void addressIsDownWhileItsProxyIsDead() throws IOException {
     String scenario =
         """
