@@ -99,7 +99,7 @@ final class UnitMonitorOperation extends UnitOperation {
         shared
             .containers()
             .findDead(
-                new UnitLaunches(this, connection, service), service, hasGuard(StartGuard.STATED)),
+                new UnitLaunches(this, connection, service), service, isGuardStated()),
         (dead, cause) -> {
           if (cause == null && dead.isPresent()) {
             finishWithExitCode(

@@ -112,7 +112,7 @@ abstract class UnitOperation {
   final Optional<StartGuard> findGuard() {
     Map<String, String> options = call.metaAttributes();
     String option = options.getOrDefault(GuardedUnits.OPTION, "");
-    if (ValueParser.isTrue(option)) {
+    if (isGuardStated()) {
       return Optional.of(StartGuard.STATED);
     }
     boolean signsOnceStarted =
@@ -123,6 +123,11 @@ abstract class UnitOperation {
             () ->
                 Optional.of(StartGuard.SIGNER)
                     .filter(guard -> signsOnceStarted && !ValueParser.isFalse(option)));
+  }
+
+  /** Only the option tells a stated guard from that of a signer, which has the same file. */
+  final boolean isGuardStated() {
+    return ValueParser.isTrue(call.metaAttributes().getOrDefault(GuardedUnits.OPTION, ""));
   }
 
   final boolean isGuarded() {

@@ -1,7 +1,6 @@
 package dev.drover.model.guard;
 
 import dev.drover.model.AgentId;
-import java.util.List;
 
 /**
  * A unit or a Compose project that a node must not start by itself.
@@ -9,25 +8,25 @@ import java.util.List;
  * @param agent for a project, its type is the name under which the node knows it
  */
 public record GuardedService(AgentId agent, StartGuard guard) {
-  /** Reads the result of {@link #format}. */
+  private static final String DEFAULT_PREFIX = "DEFAULT:";
+
+  /** Reads the result of {@link #format}, which does not say why a guard is strict. */
   public static GuardedService parse(String text) {
-    for (StartGuard guard : List.of(StartGuard.DEFAULT, StartGuard.SIGNER)) {
-      if (text.startsWith(prefixOf(guard))) {
-        return new GuardedService(AgentId.parse(text.substring(prefixOf(guard).length())), guard);
-      }
+    if (text.startsWith(DEFAULT_PREFIX)) {
+      return new GuardedService(agentAfter(DEFAULT_PREFIX, text), StartGuard.DEFAULT);
     }
     return new GuardedService(AgentId.parse(text), StartGuard.STATED);
   }
 
   /**
-   * Returns the text for a node. Release 0.7.0 takes the prefix of an implied guard for a standard
-   * that has no units. So it installs no such guard, and removes those of a later release.
+   * Returns the text for a node. Release 0.7.0 has only the strict guard, and takes a prefix for a
+   * standard that has no units. So it keeps a signer's guard, and removes a default one.
    */
   public String format() {
-    return guard == StartGuard.STATED ? agent.toString() : prefixOf(guard) + agent;
+    return guard.isStrict() ? agent.toString() : DEFAULT_PREFIX + agent;
   }
 
-  private static String prefixOf(StartGuard guard) {
-    return guard.name() + ":";
+  private static AgentId agentAfter(String prefix, String text) {
+    return AgentId.parse(text.substring(prefix.length()));
   }
 }

@@ -52,6 +52,15 @@ public final class GuardedUnits {
     return finder.units;
   }
 
+  /**
+   * Returns whether a node of release 0.7.0 must do without a guard. Under any guard, it fails a
+   * unit for a container that ended long ago, so a new guard could restart a signer during the
+   * upgrade. Once the defaults apply, such a node has gone back, and keeps the guard that it has.
+   */
+  public static boolean awaitsUpgrade(StartGuard guard, Configuration configuration) {
+    return guard == StartGuard.SIGNER && configuration.fileDefaults() == null;
+  }
+
   private void add(ResourceConfig resource, Map<String, String> inherited, boolean isSingle) {
     Map<String, String> options = new HashMap<>(inherited);
     options.putAll(SettingSet.combine(resource.meta()));

@@ -45,10 +45,11 @@ class GuardedUnitsTest {
 
   @ParameterizedTest
   @EnumSource
-  void previousReleaseSeesOnlyStatedGuards(StartGuard guard) {
+  void previousReleaseKeepsEachStrictGuard(StartGuard guard) {
     GuardedService unit = new GuardedService(AgentId.parse("systemd:web"), guard);
 
-    assertThat(GuardedService.parse(unit.format())).isEqualTo(unit);
-    assertThat(AgentId.parse(unit.format()).mayBeUnit()).isEqualTo(guard == StartGuard.STATED);
+    assertThat(AgentId.parse(unit.format()).mayBeUnit()).isEqualTo(guard.isStrict());
+    assertThat(GuardedService.parse(unit.format()).agent()).isEqualTo(unit.agent());
+    assertThat(GuardedService.parse(unit.format()).guard().isStrict()).isEqualTo(guard.isStrict());
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.surveys;
 
+import dev.drover.protocol.Capability;
 import dev.drover.analysis.diagnosis.SingleNodeServices;
 import dev.drover.controller.dispatch.EventLine;
 import dev.drover.daemon.command.CommandDependencies;
@@ -77,7 +78,7 @@ public final class StartGuardDistributor {
       if (isConcerned
           && dependencies.membership().reachableNodes().contains(node.name())
           && node.has(NodeFlag.DAEMON_START_ID)) {
-        Map<String, GuardedService> wanted = unitsFor(unmanaged.unwatchedOn(node.name()));
+        Map<String, GuardedService> wanted = unitsFor(node.name(), unmanaged);
         if (isDue(node, wanted)) {
           send(leader, node, wanted);
         }
@@ -86,11 +87,15 @@ public final class StartGuardDistributor {
   }
 
   /** Where a resource is not probed, a unit of the same name may be none of the cluster's. */
-  private Map<String, GuardedService> unitsFor(Set<String> unwatched) {
+  private Map<String, GuardedService> unitsFor(String node, UnmanagedResources unmanaged) {
+    Set<String> unwatched = unmanaged.unwatchedOn(node);
     Map<String, GuardedService> wanted = new TreeMap<>(units);
     wanted
         .entrySet()
         .removeIf(each -> !each.getValue().guard().isStrict() && unwatched.contains(each.getKey()));
+    if (dependencies.messaging().protocolVersions().hasReportedOlder(node, Capability.FILE_DEFAULTS)) {
+      wanted.values().removeIf(unit -> GuardedUnits.awaitsUpgrade(unit.guard(), configuration));
+    }
     return wanted;
   }
 
