@@ -1,6 +1,7 @@
 package dev.drover.controller;
 
 import dev.drover.controller.dispatch.WorkingState;
+import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.DefaultSettings;
 import dev.drover.model.config.FileDefaults;
@@ -15,11 +16,12 @@ import dev.drover.model.task.Task;
 import dev.drover.state.OperationHistoryWriter.HistoryEntry;
 import dev.drover.state.PlannedOperation;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a monitor that nobody has configured count only after it has once succeeded. Otherwise it
- * would repeat a job that is meant to exit. Its earlier failures stay out of the history, where the
- * rules of any release would act on them.
+ * Keeps a monitor that nobody has configured from repeating a job that has done its work. Until it
+ * has once succeeded, its doubtful failures stay out of the history, where the rules of any release
+ * would act on them.
  */
 final class DefaultMonitorResults {
   private final WorkingState current;
@@ -80,13 +82,22 @@ final class DefaultMonitorResults {
   }
 
   /**
-   * Whether a failure cannot be the regular end of a job. An agent gives a reason for a missing
-   * service if that has crashed. A crash before the defaults applied was left alone, and stays so.
+   * Whether a failure cannot be the regular end of a job. A service that the cluster has only
+   * found, or started before the defaults applied, may have been accepted in that state for long.
    */
   private boolean isUnmistakable(PlannedOperation operation, OperationResult result) {
-    boolean hasCrashed = result.exitCode() == OcfExitCode.NOT_RUNNING && !result.reason().isEmpty();
-    return SignerConflict.isReportedBy(operation.entry().agent(), result)
-        || (hasCrashed && hasStartedUnderDefaults(operation));
+    AgentId agent = operation.entry().agent();
+    return SignerConflict.isReportedBy(agent, result)
+        || (!mayBeEndOfJob(agent, result) && hasStartedUnderDefaults(operation));
+  }
+
+  /**
+   * An agent gives a reason for a missing service if that has crashed. An OCF agent need not,
+   * because its successful start promises that its monitor passes.
+   */
+  private static boolean mayBeEndOfJob(@Nullable AgentId agent, OperationResult result) {
+    boolean isOcf = agent != null && agent.standard().equals("ocf");
+    return !isOcf && result.exitCode() == OcfExitCode.NOT_RUNNING && result.reason().isEmpty();
   }
 
   private boolean hasStartedUnderDefaults(PlannedOperation operation) {

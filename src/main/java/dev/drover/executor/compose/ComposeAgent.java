@@ -91,6 +91,7 @@ public final class ComposeAgent implements ResourceAgent {
     }
     ComposeOperation operation = new ComposeOperation(engine, program, project, call, whenEnded);
     ServiceClaim claim = new ServiceClaim(stateFolder, project, call.resource());
+    boolean isProbe = call.interval().isZero();
     switch (call.task().known()) {
       case START -> {
         if (!project.isInstalled()) {
@@ -108,13 +109,19 @@ public final class ComposeAgent implements ResourceAgent {
       }
       case STOP ->
           new ProjectStop(
-                  project, claim, operation, whenEngineFails(project, operation, OcfExitCode.OK))
+                  project,
+                  claim,
+                  operation,
+                  whenEngineFails(project, operation, reason -> operation.finish(OcfExitCode.OK)))
               .run();
       case MONITOR, STATUS ->
           ComposeContainer.list(
               operation,
-              containers -> check(project, claim, containers, call.interval().isZero(), operation),
-              whenEngineFails(project, operation, OcfExitCode.NOT_RUNNING));
+              containers -> check(project, claim, containers, isProbe, operation),
+              whenEngineFails(
+                  project,
+                  operation,
+                  reason -> operation.finishAsNotRunning(isProbe ? "" : reason)));
       default -> {
         return ResourceAgent.completeWithoutRunning(
             AgentResult.notSupported("Compose projects do not support `%s`".formatted(call.task())),
@@ -196,12 +203,12 @@ public final class ComposeAgent implements ResourceAgent {
   }
 
   private Consumer<String> whenEngineFails(
-      ComposeProject project, ComposeOperation operation, int exitCodeIfStopped) {
+      ComposeProject project, ComposeOperation operation, Consumer<String> ifStopped) {
     return reason -> {
       if (hasContainerProcess.test(project.runtime())) {
         operation.fail(reason);
       } else {
-        operation.finish(exitCodeIfStopped);
+        ifStopped.accept(reason);
       }
     };
   }
@@ -225,7 +232,7 @@ public final class ComposeAgent implements ResourceAgent {
           compose -> operation.finish(OcfExitCode.NOT_RUNNING),
           operation::finishAsNotInstalled);
     } else {
-      operation.finish(OcfExitCode.NOT_RUNNING);
+      operation.finishAsNotRunning(ProjectHealth.describeCrashes(project.services(), containers));
     }
   }
 }

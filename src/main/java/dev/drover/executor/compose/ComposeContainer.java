@@ -3,11 +3,14 @@ package dev.drover.executor.compose;
 import dev.drover.executor.container.Container;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A container of a Compose project, as the engine describes it.
  *
  * @param state {@code running}, {@code exited}, {@code restarting}, {@code created}, …
+ * @param exitCode that of its last run; 0 if it has none
  * @param health {@code healthy}, {@code unhealthy}, {@code starting}; empty without a health check
  * @param isOneOff whether {@code compose run} created the container for a single command
  * @param service the project's service to which the container belongs
@@ -15,6 +18,7 @@ import java.util.function.Consumer;
 record ComposeContainer(
     String name,
     String state,
+    int exitCode,
     String health,
     String restartPolicy,
     boolean isOneOff,
@@ -27,11 +31,13 @@ record ComposeContainer(
       String.join(
           "|",
           "{{.Name}}",
-          "{{.State.Status}}",
+          "{{.State.Status}} {{.State.ExitCode}}",
           "{{if .State.Health}}{{.State.Health.Status}}{{end}}",
           "{{.HostConfig.RestartPolicy.Name}}",
           "{{index .Config.Labels \"com.docker.compose.oneoff\"}}",
           "{{index .Config.Labels \"com.docker.compose.service\"}}");
+
+  private static final Pattern STATE_AND_EXIT_CODE = Pattern.compile("(.*) (-?\\d{1,9})");
 
   private static final int FIELDS = 6;
   private static final int MAX_ATTEMPTS = 3;
@@ -45,6 +51,11 @@ record ComposeContainer(
   /** Checks whether the container may have a process. */
   boolean isActive() {
     return Container.isActiveState(state);
+  }
+
+  /** Checks whether the container has ended with an error. */
+  boolean hasCrashed() {
+    return !isActive() && exitCode != 0;
   }
 
   /** Checks whether the engine may start the container by itself. */
@@ -129,6 +140,10 @@ record ComposeContainer(
     boolean isOneOff =
         fields[4].equalsIgnoreCase("true")
             || name.replaceFirst("\\d+$", "").equals(project.name() + "_" + service + "_tmp");
-    return new ComposeContainer(name, fields[1], fields[2], fields[3], isOneOff, service);
+    Matcher end = STATE_AND_EXIT_CODE.matcher(fields[1]);
+    boolean hasExitCode = end.matches();
+    String state = hasExitCode ? end.group(1) : fields[1];
+    int exitCode = hasExitCode ? Integer.parseInt(end.group(2)) : 0;
+    return new ComposeContainer(name, state, exitCode, fields[2], fields[3], isOneOff, service);
   }
 }

@@ -105,6 +105,11 @@ final class ComposeOperation implements RunningCall {
     finish(AgentResult.completed(exitCode, "", elapsed()));
   }
 
+  /** Reports that no container runs. A reason tells a crash from the regular end of a job. */
+  void finishAsNotRunning(String reason) {
+    finish(AgentResult.completed(OcfExitCode.NOT_RUNNING, reason, elapsed()));
+  }
+
   void fail(String reason) {
     finish(AgentResult.completed(OcfExitCode.GENERIC_ERROR, reason, elapsed()));
   }

@@ -4,6 +4,7 @@ import dev.drover.model.status.OcfExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Finds out whether all services of a resource have healthy containers. */
 final class ProjectHealth {
@@ -52,6 +53,14 @@ final class ProjectHealth {
     } else {
       operation.fail(String.join(", ", problems));
     }
+  }
+
+  /** Describes the containers of some services that have crashed; empty if there are none. */
+  static String describeCrashes(List<String> services, List<ComposeContainer> containers) {
+    return containersOf(services, containers).stream()
+        .filter(ComposeContainer::hasCrashed)
+        .map(container -> "%s (exit code %d)".formatted(container.describe(), container.exitCode()))
+        .collect(Collectors.joining(", "));
   }
 
   static List<String> findProblems(List<String> services, List<ComposeContainer> containers) {

@@ -8,6 +8,7 @@ import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.AgentId;
+import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -88,6 +89,40 @@ class ProjectDefaultsTest {
       TestPrograms.await(started);
     }
     assertThat(docker.readChanges()).isEmpty();
+  }
+
+  @Test
+  void monitorTellsACrashFromTheEndOfAJob() throws IOException {
+    docker.setContainers(FakeDocker.describeContainer("web", "exited 0", ""));
+    assertThat(monitor()).isEqualTo(OperationResult.exited(7));
+
+    docker.setContainers(FakeDocker.describeContainer("web", "exited 137", ""));
+    assertThat(monitor())
+        .isEqualTo(new OperationResult(0, 7, "container `p-web-1` is `exited` (exit code 137)"));
+  }
+
+  @Test
+  void monitorSaysThatTheEngineHasEndedWithItsContainers() throws IOException {
+    hasContainerProcess = false;
+    docker.stopDaemon();
+
+    assertThat(monitor().exitCode()).isEqualTo(7);
+    assertThat(monitor().reason()).contains("Cannot connect to the Docker daemon");
+  }
+
+  private OperationResult monitor() {
+    AgentCall call =
+        new AgentCall(
+            AgentId.parse("compose:p"),
+            "p",
+            Task.MONITOR,
+            Duration.ofSeconds(10),
+            TestPrograms.LONG_TIMEOUT,
+            Map.of("project_directory", folder.toString()),
+            Map.of());
+    CompletableFuture<AgentResult> result = new CompletableFuture<>();
+    agent.start(call, result::complete);
+    return TestPrograms.await(result).operationResult();
   }
 
   @Test

@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
+import dev.drover.daemon.simulation.SimulatedServices;
+import dev.drover.daemon.simulation.SimulatedServices.State;
 import dev.drover.levels.TestLevel;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.state.LogEntry;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when daemons give a service of two lines its defaults. */
 @Tag(TestLevel.SWEEPS)
@@ -97,19 +102,66 @@ class FileDefaultsTest {
     return leader.replicatedState().current().state().configuration().fileDefaults().keepsOrders();
   }
 
-  @Test
-  void jobThatHasExitedIsNotRepeated() {
+  @ParameterizedTest
+  @ValueSource(strings = {"systemd:job", "lsb:job"})
+  void jobThatHasExitedIsNotRepeated(String agent) {
     try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(3, 0))) {
-      String disabled = "service\", operations: {monitor: {interval: 10s, enabled: false}}}\n";
-      cluster.start(withJob(cluster).replace(JOB, JOB.replace("service\"}\n", disabled)));
-      cluster.machine(hostOfJob(cluster)).services.kill("job");
-
-      cluster.apply(withJob(cluster));
-      cluster.runFor(Duration.ofMinutes(2));
+      beforeFirstMonitor(cluster, agent, host -> host.kill("job"));
 
       assertThat(cluster.countCalls("start job")).as(cluster::log).isEqualTo(1);
       assertThat(cluster.status())
           .contains("job counts as started, but its monitor has never found it running");
     }
+  }
+
+  @Test
+  void ocfServiceThatDiesBeforeItsFirstMonitorIsRecovered() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(3, 0))) {
+      beforeFirstMonitor(cluster, "ocf:test:service", host -> host.kill("job"));
+
+      assertThat(cluster.countCalls("start job")).as(cluster::log).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void errorOfTheFirstMonitorCounts() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(3, 0))) {
+      beforeFirstMonitor(cluster, "systemd:job", host -> host.failingTasks.add("monitor:job"));
+
+      assertThat(cluster.countCalls("start job")).as(cluster::log).isGreaterThan(1);
+    }
+  }
+
+  @Test
+  void serviceThatWasOnlyFoundIsLeftAloneUntilItsMonitorSucceeds() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(3, 0))) {
+      cluster.start(cluster.configuration());
+      cluster.machine("n2").services.adopt("job", State.STARTED);
+      cluster.apply(withoutMonitor(withJob(cluster)));
+      cluster.runFor(Duration.ofSeconds(10));
+      cluster.machine("n2").services.kill("job");
+
+      cluster.apply(withJob(cluster));
+      cluster.runFor(Duration.ofMinutes(2));
+
+      assertThat(cluster.countCalls("start job")).as(cluster::log).isZero();
+    }
+  }
+
+  /** The monitor is disabled at first, so that the event certainly precedes it. */
+  private static void beforeFirstMonitor(
+      ScriptedCluster cluster, String agent, Consumer<SimulatedServices> event) {
+    String file = withJob(cluster).replace(JOB, JOB.replace("ocf:test:service", agent));
+    cluster.start(withoutMonitor(file));
+    event.accept(cluster.machine(hostOfJob(cluster)).services);
+
+    cluster.apply(file);
+    cluster.runFor(Duration.ofMinutes(2));
+  }
+
+  private static String withoutMonitor(String file) {
+    return file.replace(
+        "primitive: job,",
+        "primitive: job, operations: {monitor: {interval: 10s, enabled: false}},");
   }
 }
