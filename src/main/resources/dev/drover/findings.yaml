@@ -602,7 +602,8 @@ Agents and units:
     text: |-
       A node starts a service at boot, even while it runs on another node. No
       guard prevents that for an init script, for a unit whose guard is turned
-      off, or for a project whose restart policy Podman cannot remove.
+      off or whose service runs in other units, or for a project whose restart
+      policy Podman cannot remove.
   stop-undone-by-trigger:
     see: docs/services.md
     text: |-
@@ -648,9 +649,9 @@ Agents and units:
     see: docs/services.md
     text: |-
       The unit is a target. It stays active when a unit behind it fails, and its
-      stop ends only the units with `PartOf=`. Drover refuses or notices foreign
-      starts only of the target itself, not of its services. Make each unit a
-      resource, and put them into a group.
+      stop ends only the units with `PartOf=`. Drover refuses foreign starts
+      only of the target itself, not of its services. Make each unit a resource,
+      and put them into a group.
   unit-changes-cluster:
     text: |-
       A start or stop command of a unit changes the cluster with `pcs`, `crm`,

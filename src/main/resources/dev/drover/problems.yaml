@@ -126,8 +126,8 @@ Resources:
   starts-at-boot:
     see: docs/services.md
     text: |-
-      A node starts a service that has no guard at boot, even while it runs on
-      another node. Turn that off, for an init script with
+      A node starts a service at boot, even while it runs on another node, and
+      no guard prevents that. Turn it off, for a unit or an init script with
       `systemctl disable NAME`: only the cluster may start it.
   protection-absent:
     text: |-

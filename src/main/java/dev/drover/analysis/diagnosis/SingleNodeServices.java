@@ -71,13 +71,17 @@ public final class SingleNodeServices {
     return facts;
   }
 
-  /** Podman before 5.1 cannot remove a restart policy, and an init script has no guard. */
+  /**
+   * Podman before 5.1 cannot remove a restart policy, an init script has no guard, and the guard of
+   * an umbrella does not keep its members from starting.
+   */
   private static boolean isPrevented(
       String service, @Nullable GuardedService unit, Autostarts found) {
     if (!AutostartFinder.isUnit(service)) {
       return !RestartedProjectFinder.isOfPodman(service);
     }
     return unit != null
+        && !found.isUmbrella(service)
         && (unit.agent().standard().equals("systemd") || !found.hasInitScript(service));
   }
 

@@ -5,6 +5,7 @@ import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.compose.RestartedProjectFinder;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.systemd.EnabledUnitFinder;
+import dev.drover.executor.systemd.UmbrellaFinder;
 import dev.drover.executor.systemd.UnitDefinitions;
 import dev.drover.executor.systemd.UnitStarterFinder;
 import dev.drover.format.ShellCommand;
@@ -26,6 +27,7 @@ public final class AutostartFinder {
   private final ProgramRunner programRunner;
   private final Path initScriptFolder;
   private final EnabledUnitFinder units;
+  private final UmbrellaFinder umbrellas;
   private final UnitStarterFinder starters;
   private final RestartedProjectFinder projects;
 
@@ -34,6 +36,7 @@ public final class AutostartFinder {
     this.initScriptFolder = initScriptFolder;
     this.programRunner = programRunner;
     units = new EnabledUnitFinder(programRunner);
+    umbrellas = new UmbrellaFinder(programRunner);
     starters = new UnitStarterFinder(programRunner);
     projects = new RestartedProjectFinder(ComposeAgent.DEFAULT_FOLDERS, programRunner);
   }
@@ -103,18 +106,30 @@ public final class AutostartFinder {
         names,
         answer ->
             answer.ifPresentOrElse(
-                enabled ->
-                    starters.find(
-                        names,
-                        enabled,
-                        found ->
-                            whenFound.accept(
-                                found.map(all -> new Autostarts(withInitScripts(enabled), all)))),
+                enabled -> describeUnits(names, enabled, whenFound),
                 () -> whenFound.accept(Optional.empty())));
   }
 
-  private List<String> withInitScripts(Set<String> enabled) {
+  private void describeUnits(
+      List<String> names, Set<String> enabled, Consumer<Optional<Autostarts>> whenFound) {
+    umbrellas.find(
+        enabled,
+        answer ->
+            answer
+                .map(found -> listEntries(enabled, found))
+                .ifPresentOrElse(
+                    atBoot ->
+                        starters.find(
+                            names,
+                            enabled,
+                            found ->
+                                whenFound.accept(found.map(all -> new Autostarts(atBoot, all)))),
+                    () -> whenFound.accept(Optional.empty())));
+  }
+
+  private List<String> listEntries(Set<String> enabled, Set<String> enabledUmbrellas) {
     List<String> entries = new ArrayList<>(enabled);
+    enabledUmbrellas.forEach(unit -> entries.add(Autostarts.umbrellaOf(unit)));
     enabled.stream()
         .filter(
             unit -> Files.exists(initScriptFolder.resolve(unit.replaceFirst("\\.service$", ""))))

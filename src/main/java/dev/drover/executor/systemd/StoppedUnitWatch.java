@@ -45,6 +45,10 @@ final class StoppedUnitWatch {
     }
   }
 
+  boolean isWatched(String unit) {
+    return listeners.containsKey(unit);
+  }
+
   void remove(String unit, Runnable whenStarted) {
     listeners.remove(unit, whenStarted);
     if (listeners.isEmpty() && timer != null) {

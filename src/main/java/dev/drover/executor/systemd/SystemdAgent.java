@@ -135,14 +135,15 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
   }
 
   /**
-   * Watches a stopped unit until it starts, or the result is cancelled.
+   * Watches a stopped unit until it or a member of it starts, or the result is cancelled.
    *
    * @param unit a full and valid name
    * @param whenStarted runs at most once, and must not block
    */
   public RunningCall watch(String unit, Runnable whenStarted) {
-    onAgentThread(() -> stoppedUnits.add(unit, whenStarted));
-    return () -> onAgentThread(() -> stoppedUnits.remove(unit, whenStarted));
+    UmbrellaWatch watch = new UmbrellaWatch(sharedState, stoppedUnits, unit, whenStarted);
+    onAgentThread(watch::start);
+    return () -> onAgentThread(watch::cancel);
   }
 
   /**

@@ -62,10 +62,32 @@ final class UnitMonitorOperation extends UnitOperation {
       checkLater();
     } else if (mayBeStartedAgain()) {
       checkLater();
+    } else if (call.interval().isZero() && hasGuard(StartGuard.DEFAULT)) {
+      probeMembers(connection, service);
     } else {
-      new UnitStopCheck(this, service)
-          .findDoubt(connection, doubt -> handleStoppedUnit(service.status(), doubt));
+      checkStop(connection, service);
     }
+  }
+
+  /**
+   * The members of an umbrella start although its guard refuses it. They count as a running copy,
+   * which is stopped alone, whereas a failed probe would also restart the healthy service.
+   */
+  private void probeMembers(SystemdConnection connection, ServiceState service) {
+    handleOnAgentThread(
+        UmbrellaMembers.of(this, service).isAnyRunning(),
+        (isRunning, cause) -> {
+          if (cause == null && isRunning) {
+            finishWithExitCode(OcfExitCode.OK, "");
+          } else {
+            checkStop(connection, service);
+          }
+        });
+  }
+
+  private void checkStop(SystemdConnection connection, ServiceState service) {
+    new UnitStopCheck(this, service)
+        .findDoubt(connection, doubt -> handleStoppedUnit(service.status(), doubt));
   }
 
   /** Whether someone has just stopped the unit, and this node still lets them start it. */

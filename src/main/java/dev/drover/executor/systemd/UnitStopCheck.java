@@ -32,9 +32,15 @@ final class UnitStopCheck {
   }
 
   private CompletableFuture<Optional<String>> findDoubt(SystemdConnection connection) {
+    CompletableFuture<Optional<String>> ofMembers =
+        UmbrellaMembers.of(operation, service).findDoubt();
     if (!service.isService()) {
-      return TargetMembers.of(operation, service).findDoubt();
+      return ofMembers;
     }
+    return findOwnDoubt(connection).thenCombine(ofMembers, (own, other) -> own.or(() -> other));
+  }
+
+  private CompletableFuture<Optional<String>> findOwnDoubt(SystemdConnection connection) {
     Optional<String> process =
         service.findProcess(operation.isWaived(StopWaiver.LEFTOVER_PROCESSES));
     if (process.isPresent() || run.isStopped()) {

@@ -219,11 +219,16 @@ final class UnitStopOperation extends UnitJobOperation {
     continueWith(UnitJobType.EMPTY_START);
   }
 
-  private void stopMembers(ServiceState target) {
+  /** Completes the stop of a unit that is itself gone. */
+  private void stopMembers(ServiceState service) {
     handleOnAgentThread(
-        TargetMembers.of(this, target).stop(),
-        (failure, cause) ->
-            failure.ifPresentOrElse(this::fail, () -> finishWithExitCode(OcfExitCode.OK, "")));
+        UmbrellaMembers.of(this, service).stop(),
+        (failure, cause) -> failure.ifPresentOrElse(this::fail, this::succeed));
+  }
+
+  private void succeed() {
+    finishWithExitCode(
+        OcfExitCode.OK, hasFoundSignerConflict ? SignerConflict.FOUND_BY_STOP.reason() : "");
   }
 
   /** Asks the engine what the clients have left. */
@@ -306,8 +311,7 @@ final class UnitStopOperation extends UnitJobOperation {
       if (shared.dropIns().removeServiceSettings(unit)) {
         connection.reloadUnitFiles().exceptionally(ignored -> null);
       }
-      finishWithExitCode(
-          OcfExitCode.OK, hasFoundSignerConflict ? SignerConflict.FOUND_BY_STOP.reason() : "");
+      stopMembers(service);
     } else {
       fail(service.describeUnconfirmedStop());
     }

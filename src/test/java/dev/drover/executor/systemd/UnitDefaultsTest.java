@@ -102,6 +102,47 @@ class UnitDefaultsTest {
     assertThat(systemctl("start")).isFalse();
   }
 
+  @Test
+  void copyBehindAnUmbrellaIsFoundAndStopped() throws Exception {
+    String member = installUmbrella("/bin/true");
+    assertThat(systemctl("start")).isFalse();
+
+    assertThat(probe().operationResult()).isEqualTo(OK);
+    assertThat(run(Task.MONITOR).operationResult().reason()).contains(member + "` still runs");
+    assertThat(run(Task.STOP).operationResult()).isEqualTo(OK);
+    assertThat(probe().operationResult().exitCode()).isEqualTo(OcfExitCode.NOT_RUNNING);
+  }
+
+  @Test
+  void startBehindAnUmbrellaIsNoticed() throws Exception {
+    installUmbrella("/bin/true");
+    CompletableFuture<Boolean> noticed = new CompletableFuture<>();
+    agent.watch(unit, () -> noticed.complete(true));
+
+    assertThat(systemctl("start")).isFalse();
+
+    assertThat(noticed).succeedsWithin(Duration.ofSeconds(10));
+  }
+
+  @Test
+  void stopOfAnUmbrellaWaitsForItsMembers() throws Exception {
+    String member = installUmbrella("/bin/true");
+    Files.createFile(StartPermits.standingFileOf(folder, unit));
+    assertThat(systemctl("start")).isTrue();
+
+    assertThat(run(Task.STOP).operationResult()).isEqualTo(OK);
+
+    assertThat(SYSTEMD.runDirectory().resolve(member + ".stopped")).exists();
+  }
+
+  @Test
+  void helperOfALauncherIsNoCopy() throws Exception {
+    installUmbrella("/bin/sleep 0");
+    assertThat(systemctl("start")).isFalse();
+
+    assertThat(probe().operationResult().exitCode()).isEqualTo(OcfExitCode.NOT_RUNNING);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "TimeoutStopSec=70, STOP, 70",
@@ -128,6 +169,28 @@ class UnitDefaultsTest {
     assertThat(inside(List.of("systemctl", "daemon-reload"))).isTrue();
   }
 
+  /** Installs a guarded oneshot unit with a part that is slow to stop, and returns that part. */
+  private String installUmbrella(String command) throws Exception {
+    String member = "part-of-" + unit;
+    Files.writeString(
+        folder.resolve(member),
+        """
+        [Unit]
+        PartOf=%1$s
+        Before=%1$s
+        [Service]
+        ExecStart=/bin/sleep infinity
+        ExecStop=/bin/sh -c "sleep 2; touch /run/%%n.stopped"
+        """
+            .formatted(unit));
+    Files.writeString(
+        folder.resolve(unit),
+        "[Unit]\nWants=%s\n[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=%s\n"
+            .formatted(member, command));
+    guard(StartGuard.DEFAULT);
+    return member;
+  }
+
   /** This systemd has other process ids than the test, so it cannot see a one-time permit. */
   private void startAndGuard() throws Exception {
     assertThat(run(Task.START).operationResult()).isEqualTo(OK);
@@ -142,7 +205,14 @@ class UnitDefaultsTest {
   }
 
   private CompletableFuture<AgentResult> begin(Task task) {
-    Duration interval = Duration.ofSeconds(task == Task.MONITOR ? 10 : 0);
+    return begin(task, Duration.ofSeconds(task == Task.MONITOR ? 10 : 0));
+  }
+
+  private AgentResult probe() throws Exception {
+    return begin(Task.MONITOR, Duration.ZERO).get(20, TimeUnit.SECONDS);
+  }
+
+  private CompletableFuture<AgentResult> begin(Task task, Duration interval) {
     AgentId id = new AgentId("systemd", null, unit);
     CompletableFuture<AgentResult> result = new CompletableFuture<>();
     agent.start(

@@ -10,30 +10,34 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The units that stop with a target because of {@code PartOf=}. A target is inactive before they
- * are, and whatever their stops do, so each needs its own evidence.
+ * The units that stop with one of the {@link Umbrellas} because of {@code PartOf=}. It may be
+ * inactive before they are, and whatever their stops do, so each needs its own evidence.
  */
-final class TargetMembers {
+final class UmbrellaMembers {
 
   private final UnitOperation operation;
   private final List<String> units;
 
-  TargetMembers(UnitOperation operation, List<String> units) {
+  UmbrellaMembers(UnitOperation operation, List<String> units) {
     this.operation = operation;
     this.units = units;
   }
 
-  /** Returns the members of a unit; none unless it is a target. Nested targets may form a cycle. */
-  static TargetMembers of(UnitOperation operation, ServiceState state) {
-    return new TargetMembers(
-        operation,
-        isTarget(operation.unit)
-            ? state.texts("ConsistsOf").filter(unit -> !isTarget(unit)).sorted().toList()
-            : List.of());
+  /** Returns the members of a unit; none unless it is an umbrella. */
+  static UmbrellaMembers of(UnitOperation operation, ServiceState state) {
+    return new UmbrellaMembers(operation, Umbrellas.membersOf(operation.unit, state));
   }
 
-  private static boolean isTarget(String unit) {
-    return unit.endsWith(".target");
+  /** Returns whether a member certainly runs. */
+  CompletableFuture<Boolean> isAnyRunning() {
+    CompletableFuture<Boolean> isRunning = CompletableFuture.completedFuture(false);
+    for (String unit : units) {
+      isRunning =
+          isRunning.thenCombine(
+              run(unit, Task.MONITOR),
+              (first, result) -> first || AgentResult.isRunning(result.operationResult()));
+    }
+    return isRunning;
   }
 
   /** Returns why a member may still run. */

@@ -1,0 +1,100 @@
+package dev.drover.executor.systemd;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notices when a stopped unit starts, or one of its members if it is one of the {@link Umbrellas}.
+ *
+ * <p>Only the agent's thread uses this class.
+ */
+final class UmbrellaWatch {
+  /** How often the members are listed, because an operator may add some. */
+  private static final Duration INTERVAL = Duration.ofSeconds(30);
+
+  private final UnitOperation.SharedState shared;
+  private final StoppedUnitWatch stoppedUnits;
+  private final String unit;
+  private final Runnable whenStarted;
+  private final Map<String, Runnable> listeners = new HashMap<>();
+  private @Nullable Future<?> timer;
+  private boolean hasEnded;
+
+  UmbrellaWatch(
+      UnitOperation.SharedState shared,
+      StoppedUnitWatch stoppedUnits,
+      String unit,
+      Runnable whenStarted) {
+    this.shared = shared;
+    this.stoppedUnits = stoppedUnits;
+    this.unit = unit;
+    this.whenStarted = whenStarted;
+  }
+
+  void start() {
+    Runnable listener = this::report;
+    listeners.put(unit, listener);
+    stoppedUnits.add(unit, listener);
+    timer =
+        shared
+            .agentThread()
+            .scheduleWithFixedDelay(
+                this::listMembers, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  void cancel() {
+    hasEnded = true;
+    stopListing();
+    listeners.forEach(stoppedUnits::remove);
+  }
+
+  /** If systemd does not answer, the next turn asks again. */
+  private void listMembers() {
+    var unused =
+        shared
+            .bus()
+            .connection()
+            .thenCompose(
+                connection ->
+                    connection.requestStatus(unit).thenCompose(connection::requestServiceState))
+            .thenAcceptAsync(this::watchMembers, shared.agentThread());
+  }
+
+  private void watchMembers(ServiceState state) {
+    if (hasEnded) {
+      return;
+    }
+    if (state.status().isLoaded() && !Umbrellas.mayHaveMembers(unit, state.text("Type"))) {
+      stopListing();
+    }
+    for (String member : Umbrellas.membersOf(unit, state)) {
+      if (!stoppedUnits.isWatched(member)) {
+        Runnable listener = () -> memberStarted(member);
+        listeners.put(member, listener);
+        stoppedUnits.add(member, listener);
+      }
+    }
+  }
+
+  /** A member with a guard is a resource itself, which the cluster may have started. */
+  private void memberStarted(String member) {
+    if (UnitGuards.find(shared.guardFolder(), member).isEmpty()) {
+      report();
+    }
+  }
+
+  private void report() {
+    cancel();
+    whenStarted.run();
+  }
+
+  private void stopListing() {
+    if (timer != null) {
+      timer.cancel(false);
+    }
+  }
+}
