@@ -7,6 +7,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.guard.GuardedService;
 import dev.drover.model.guard.GuardedUnits;
+import dev.drover.model.guard.UnmanagedUnits;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.InstanceName;
@@ -43,7 +44,8 @@ final class ManualStarts {
     String node = event.node();
     String primitive = InstanceName.primitiveOf(service);
     GuardedService unit = GuardedUnits.of(configuration).get(primitive);
-    if (unit != null && (unit.guard().isStrict() || !passesDefaultGuard(world, primitive, node))) {
+    if (unit != null
+        && (unit.guard().isStrict() || !passesDefaultGuard(world, primitive, unit, node))) {
       world.faults().log().occurred(event);
       return;
     }
@@ -61,8 +63,12 @@ final class ManualStarts {
     world.timer().scheduleInBackground(delay, () -> notice(world, service, node));
   }
 
-  /** Whether a node holds the claim of a unit, or has no default guard for it. */
-  private static boolean passesDefaultGuard(SimulatedWorld world, String primitive, String node) {
+  /**
+   * Whether a node holds the claim of a unit, leaves it to an operator, or has no default guard for
+   * it.
+   */
+  private static boolean passesDefaultGuard(
+      SimulatedWorld world, String primitive, GuardedService unit, String node) {
     Partition partition = world.membership().partitionOf(node).orElse(null);
     if (partition == null) {
       return false;
@@ -71,6 +77,8 @@ final class ManualStarts {
     ExecutionPolicy policy = partition.controller().executionPolicy().orElse(null);
     return policy == null
         || policy.unmanaged().unwatchedOn(node).contains(primitive)
+        || new UnmanagedUnits(partition.state(), policy.unmanaged())
+            .isLeftToOperator(primitive, unit, node)
         || partition
             .state()
             .status()

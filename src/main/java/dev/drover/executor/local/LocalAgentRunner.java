@@ -201,6 +201,11 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
     systemdAgent.guardContainers(units, fileThread, whenEnded);
   }
 
+  /** See {@link SystemdAgent#leaveToOperator}. */
+  public void leaveToOperator(String unit, boolean isLeft) {
+    systemdAgent.leaveToOperator(unit, isLeft);
+  }
+
   /** See {@link SystemdAgent#permitRunning}. */
   public CompletableFuture<Void> permitRunning(List<String> units) {
     return systemdAgent.permitRunning(units);

@@ -40,7 +40,19 @@ public final class LocalStartGuards implements StartGuards {
   @Override
   public void replaceAll(
       Map<String, GuardedService> resources, Consumer<Optional<String>> whenEnded) {
+    // The thread may be busy for long, and a permit must not follow the probe that takes it back.
+    updateLentPermits(resources);
     thread.execute(() -> guard(resources, whenEnded));
+  }
+
+  private void updateLentPermits(Map<String, GuardedService> resources) {
+    Map<String, Boolean> units = new TreeMap<>();
+    for (GuardedService service : resources.values()) {
+      agents
+          .unitOf(service.agent())
+          .ifPresent(unit -> units.merge(unit, service.isLeftToOperator(), Boolean::logicalAnd));
+    }
+    units.forEach(agents::leaveToOperator);
   }
 
   private void guard(Map<String, GuardedService> resources, Consumer<Optional<String>> whenEnded) {

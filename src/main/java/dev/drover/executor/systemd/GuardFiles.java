@@ -40,18 +40,19 @@ final class GuardFiles {
       ExecStart=-/bin/echo "%s"
       """;
 
-  private static final String ELSEWHERE =
-      " If it runs on no node and you must start it by hand, first run `drover resource unguard %i`.";
+  private static final String BY_HAND =
+      " To start it here by hand, make sure that it is unmanaged and runs on no node,"
+          + " run `drover resource unguard %i`, and start it at once.";
 
   private static final String DEFAULT_ADVICE =
-      "%i can start only on the node where the cluster runs it."
-          + " See `drover status`, and use `drover resource move` to run it here."
-          + ELSEWHERE;
+      "%i can start only on the node where the cluster runs it, or, if it is unmanaged, where it last ran."
+          + " See `drover status`. If the cluster manages it, use `drover resource move` to run it here."
+          + BY_HAND;
 
   private static final String STRICT_ADVICE =
-      "Only the cluster can start %i."
-          + " See `drover status`, and use `drover resource restart` or `drover resource move`."
-          + ELSEWHERE;
+      "Only the cluster can start %i. See `drover status`."
+          + " If the cluster manages it, use `drover resource restart` or `drover resource move`."
+          + BY_HAND;
 
   private GuardFiles() {}
 

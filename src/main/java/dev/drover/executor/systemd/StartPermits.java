@@ -14,11 +14,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A <em>standing</em> permit passes only the default guard, and outlasts the daemon. It exists
  * while this node holds the claim, so it must be revoked before any result that ends the claim.
+ *
+ * <p>The leader may also <em>lend</em> a standing permit for a stopped unit that it does not
+ * manage. Only a recurring monitor leaves that in place, because a probe precedes the next start.
  */
 final class StartPermits {
   private static final Path OWN_THREAD = Path.of("/proc/thread-self");
   private static final String FILE_NAME = "drover-permit";
   private static final String STANDING_FILE_NAME = "drover-claim";
+  private static final String LENT = "unmanaged\n";
 
   private final @Nullable Path folder;
   private final UnitDropIns files;
@@ -73,6 +77,14 @@ final class StartPermits {
 
   void grantStanding(String unit) {
     files.writeNote(unit, STANDING_FILE_NAME, "");
+  }
+
+  void lendStanding(String unit) {
+    files.writeNote(unit, STANDING_FILE_NAME, LENT);
+  }
+
+  boolean isStandingLent(String unit) {
+    return files.readNote(unit, STANDING_FILE_NAME).filter(LENT::equals).isPresent();
   }
 
   /** Removes a standing permit, and returns whether it existed. */

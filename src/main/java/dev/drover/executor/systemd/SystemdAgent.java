@@ -169,6 +169,24 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
             agentThread);
   }
 
+  /**
+   * Lets anyone start a stopped unit under the default guard, or takes that back. It takes effect
+   * before any operation that starts after this call.
+   *
+   * @param unit a full and valid name
+   */
+  public void leaveToOperator(String unit, boolean isLeft) {
+    StartPermits permits = sharedState.permits();
+    onAgentThread(
+        () -> {
+          if (isLeft && !isBeingStopped(unit)) {
+            permits.lendStanding(unit);
+          } else if (permits.isStandingLent(unit)) {
+            permits.revokeStanding(unit);
+          }
+        });
+  }
+
   private boolean isBeingStopped(String unit) {
     return runningOperations.stream()
         .anyMatch(each -> each instanceof UnitStopOperation && each.unit.equals(unit));

@@ -120,8 +120,7 @@ final class UnitMonitorOperation extends UnitOperation {
     handleOnAgentThread(
         shared
             .containers()
-            .findDead(
-                new UnitLaunches(this, connection, service), service, isGuardStated()),
+            .findDead(new UnitLaunches(this, connection, service), service, isGuardStated()),
         (dead, cause) -> {
           if (cause == null && dead.isPresent()) {
             finishWithExitCode(
@@ -139,7 +138,7 @@ final class UnitMonitorOperation extends UnitOperation {
   private void handleStoppedUnit(UnitStatus status, Optional<String> doubt) {
     if (doubt.isPresent()) {
       finishWithExitCode(OcfExitCode.GENERIC_ERROR, doubt.get());
-    } else if (shared.permits().revokeStanding(unit)) {
+    } else if (!keepsPermit() && shared.permits().revokeStanding(unit)) {
       // This result ends the claim, so it must have been true after the permit.
       shared.restarts().forget(unit);
       checkNow();
@@ -149,6 +148,10 @@ final class UnitMonitorOperation extends UnitOperation {
       finishWithExitCode(
           OcfExitCode.NOT_RUNNING, status.activeState.equals("inactive") ? "" : status.describe());
     }
+  }
+
+  private boolean keepsPermit() {
+    return !call.interval().isZero() && shared.permits().isStandingLent(unit);
   }
 
   /** A unit that Drover has not started gets its drop-in now, but not from a probe. */

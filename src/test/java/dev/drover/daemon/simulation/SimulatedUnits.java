@@ -47,6 +47,9 @@ public final class SimulatedUnits {
   /** The services that anyone may start here under the default guard. */
   private final Set<String> standingPermits = new HashSet<>();
 
+  /** The same for stopped services that the cluster leaves to an operator. */
+  private final Set<String> lentPermits = new HashSet<>();
+
   SimulatedUnits(SimulatedCluster cluster, SimulatedMachine machine) {
     this.cluster = cluster;
     this.machine = machine;
@@ -62,7 +65,8 @@ public final class SimulatedUnits {
       return;
     }
     StartGuard guard = guardedServices.get(service);
-    if (guard != null && (guard.isStrict() || !standingPermits.contains(service))) {
+    boolean hasPermit = standingPermits.contains(service) || lentPermits.contains(service);
+    if (guard != null && (guard.isStrict() || !hasPermit)) {
       cluster.log(machine.name, "systemd refuses to start " + service);
     } else {
       cluster.log(machine.name, service + " is started from outside");
@@ -71,6 +75,10 @@ public final class SimulatedUnits {
   }
 
   void guard(Map<String, GuardedService> resources, Consumer<Optional<String>> whenEnded) {
+    lentPermits.clear();
+    resources.entrySet().stream()
+        .filter(each -> each.getValue().isLeftToOperator())
+        .forEach(each -> lentPermits.add(ClusterFile.serviceOf(each.getKey())));
     if (guardFailure.isEmpty()) {
       guardedServices =
           resources.entrySet().stream()
@@ -92,6 +100,7 @@ public final class SimulatedUnits {
     String service = ClusterFile.serviceOf(InstanceName.primitiveOf(call.resource()));
     if (call.task() == Task.STOP) {
       standingPermits.remove(service);
+      lentPermits.remove(service);
     }
     if (call.task() != Task.START && call.task() != Task.MONITOR) {
       return whenEnded;
@@ -99,8 +108,12 @@ public final class SimulatedUnits {
     return result -> {
       if (AgentResult.isRunning(result.operationResult())) {
         standingPermits.add(service);
+        lentPermits.remove(service);
       } else if (result.operationResult().isAsExpected(Task.MONITOR, OcfExitCode.NOT_RUNNING)) {
         standingPermits.remove(service);
+        if (call.interval().isZero()) {
+          lentPermits.remove(service);
+        }
       }
       whenEnded.accept(result);
     };
@@ -108,6 +121,7 @@ public final class SimulatedUnits {
 
   void powerLost() {
     standingPermits.clear();
+    lentPermits.clear();
   }
 
   RunningCall watch(DaemonProcess daemon, AgentCall call, Runnable whenStarted) {

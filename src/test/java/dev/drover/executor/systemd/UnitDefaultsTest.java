@@ -94,6 +94,31 @@ class UnitDefaultsTest {
   }
 
   @Test
+  void unitThatIsLeftToAnOperatorStartsDespiteItsMonitor() throws Exception {
+    install("");
+    guard(StartGuard.DEFAULT);
+    agent.leaveToOperator(unit, true);
+
+    assertThat(run(Task.MONITOR).operationResult().exitCode()).isEqualTo(OcfExitCode.NOT_RUNNING);
+
+    assertThat(systemctl("start")).isTrue();
+  }
+
+  @Test
+  void probeOrLeaderTakesAnUnmanagedUnitBack() throws Exception {
+    install("");
+    guard(StartGuard.DEFAULT);
+    agent.leaveToOperator(unit, true);
+    probe();
+    assertThat(systemctl("start")).isFalse();
+
+    agent.leaveToOperator(unit, true);
+    agent.leaveToOperator(unit, false);
+    run(Task.MONITOR);
+    assertThat(systemctl("start")).isFalse();
+  }
+
+  @Test
   void stoppedUnitGetsNoPermit() throws Exception {
     install("");
     agent.permitRunning(List.of(unit)).join();

@@ -1,6 +1,5 @@
 package dev.drover.daemon.command.surveys;
 
-import dev.drover.protocol.Capability;
 import dev.drover.analysis.diagnosis.SingleNodeServices;
 import dev.drover.controller.dispatch.EventLine;
 import dev.drover.daemon.command.CommandDependencies;
@@ -9,11 +8,13 @@ import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.guard.GuardedService;
 import dev.drover.model.guard.GuardedUnits;
+import dev.drover.model.guard.UnmanagedUnits;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.MemberRequest.GuardUnits;
 import java.time.Duration;
@@ -37,8 +38,13 @@ public final class StartGuardDistributor {
 
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
 
-  /** The latest request to a node, and when it is to be repeated. */
-  private record Request(String daemonStartId, Map<String, GuardedService> units, Instant due) {}
+  /**
+   * The latest request to a node, and when it is to be repeated.
+   *
+   * @param serial that of the node's last result at the time
+   */
+  private record Request(
+      String daemonStartId, long serial, Map<String, GuardedService> units, Instant due) {}
 
   private final CommandDependencies dependencies;
   private final NodeContext context;
@@ -73,12 +79,18 @@ public final class StartGuardDistributor {
     if (unmanaged == null) {
       return;
     }
+    UnmanagedUnits unmanagedUnits = new UnmanagedUnits(state, unmanaged);
     for (NodeState node : state.status().nodes()) {
       boolean isConcerned = !units.isEmpty() || node.has(NodeFlag.HAS_START_GUARDS);
       if (isConcerned
           && dependencies.membership().reachableNodes().contains(node.name())
           && node.has(NodeFlag.DAEMON_START_ID)) {
         Map<String, GuardedService> wanted = unitsFor(node.name(), unmanaged);
+        wanted.replaceAll(
+            (resource, unit) ->
+                unmanagedUnits.isLeftToOperator(resource, unit, node.name())
+                    ? unit.leftToOperator()
+                    : unit);
         if (isDue(node, wanted)) {
           send(leader, node, wanted);
         }
@@ -93,7 +105,10 @@ public final class StartGuardDistributor {
     wanted
         .entrySet()
         .removeIf(each -> !each.getValue().guard().isStrict() && unwatched.contains(each.getKey()));
-    if (dependencies.messaging().protocolVersions().hasReportedOlder(node, Capability.FILE_DEFAULTS)) {
+    if (dependencies
+        .messaging()
+        .protocolVersions()
+        .hasReportedOlder(node, Capability.FILE_DEFAULTS)) {
       wanted.values().removeIf(unit -> GuardedUnits.awaitsUpgrade(unit.guard(), configuration));
     }
     return wanted;
@@ -103,14 +118,26 @@ public final class StartGuardDistributor {
     Request latest = latestRequests.get(node.name());
     return latest == null
         || !latest.units().equals(wanted)
+        || mayHaveLostPermit(node, latest)
         || !latest.daemonStartId().equals(node.get(NodeFlag.DAEMON_START_ID))
         || !context.monotonicClock().instant().isBefore(latest.due());
+  }
+
+  /** Each probe takes back the permit of an unmanaged unit. */
+  private static boolean mayHaveLostPermit(NodeState node, Request latest) {
+    return latest.serial() != serialOf(node)
+        && latest.units().values().stream().anyMatch(GuardedService::isLeftToOperator);
+  }
+
+  private static long serialOf(NodeState node) {
+    return node.get(NodeFlag.LAST_RECORDED_SERIAL, 0L);
   }
 
   private void send(ActiveLeader leader, NodeState node, Map<String, GuardedService> wanted) {
     String name = node.name();
     Request request =
-        new Request(node.get(NodeFlag.DAEMON_START_ID, ""), wanted, after(REPEAT_INTERVAL));
+        new Request(
+            node.get(NodeFlag.DAEMON_START_ID, ""), serialOf(node), wanted, after(REPEAT_INTERVAL));
     latestRequests.put(name, request);
     // A later leader must know of the guards, so that it can have them removed.
     setFlag(leader, name, NodeFlag.HAS_START_GUARDS, true);
@@ -133,12 +160,13 @@ public final class StartGuardDistributor {
     if (request.units().isEmpty() && response.succeeded()) {
       setFlag(leader, node, NodeFlag.HAS_START_GUARDS, null);
       setFlag(leader, node, NodeFlag.START_GUARD_FAILURE, null);
-
     } else if (response.succeeded()) {
       setFlag(leader, node, NodeFlag.START_GUARD_FAILURE, null);
     } else {
       latestRequests.put(
-          node, new Request(request.daemonStartId(), request.units(), after(RETRY_INTERVAL)));
+          node,
+          new Request(
+              request.daemonStartId(), request.serial(), request.units(), after(RETRY_INTERVAL)));
       if (response.exitCode() != CommandResponse.UNAVAILABLE) {
         recordFailure(leader, node, response.text());
       }

@@ -9,6 +9,7 @@ import dev.drover.daemon.simulation.ClusterFile;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedServices;
+import dev.drover.daemon.simulation.Step;
 import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.Map;
@@ -214,5 +215,85 @@ class ForeignStartTest {
       assertThat(cluster.isRunning("web", "n2")).isTrue();
       assertThat(cluster.events()).doesNotContain("outside the cluster");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"maintenance-mode=true", "maintenance=true", "is-managed=false"})
+  void unmanagedUnitCanBeStartedWhereItLastRan(String option) {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3, UNIT, DEFAULT_GUARD)) {
+      configure(cluster, option);
+      stopByHandAndProbe(cluster);
+
+      startFromOutside(cluster, "n2");
+      startFromOutside(cluster, "n1");
+
+      assertThat(cluster.isRunning("web", "n1")).as(cluster::log).isTrue();
+      assertThat(cluster.isRunning("web", "n2")).isFalse();
+    }
+  }
+
+  @Test
+  void unitCanBeStartedAfterARebootInMaintenance() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3, UNIT, DEFAULT_GUARD)) {
+      configure(cluster, "maintenance-mode=true");
+      cluster.shutDown("n1");
+      cluster.boot("n1");
+      cluster.runFor(Duration.ofSeconds(30));
+
+      startFromOutside(cluster, "n1");
+
+      assertThat(cluster.isRunning("web", "n1")).as(cluster::log).isTrue();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"maintenance-mode=true", "maintenance=true", "is-managed=false"})
+  void formerNodeRefusesAUnitBeforeItStartsElsewhere(String option) {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3, UNIT, DEFAULT_GUARD)) {
+      configure(cluster, option);
+      stopByHandAndProbe(cluster);
+
+      cluster.apply(new ClusterFile(cluster.simulation.setup).edit("prefer=n2").text());
+      cluster.awaitCall("start web n2");
+      startFromOutside(cluster, "n1");
+
+      assertThat(cluster.isLogged("web is started from outside")).as(cluster::log).isFalse();
+    }
+  }
+
+  @Test
+  void formerNodeRefusesAUnitThatWasMovedByHand() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3, UNIT, DEFAULT_GUARD)) {
+      configure(cluster, "maintenance-mode=true");
+      stopByHandAndProbe(cluster);
+      cluster.machine("n2").services.adopt("web", SimulatedServices.State.STARTED);
+      cluster.succeed("cleanup", Map.of("resource", "web", "node", "n2"));
+      cluster.runFor(Duration.ofSeconds(5));
+
+      startFromOutside(cluster, "n1");
+
+      assertThat(cluster.isRunning("web", "n1")).as(cluster::log).isFalse();
+    }
+  }
+
+  @Test
+  void nodeInMaintenanceRefusesAUnitThatHasStartedElsewhere() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3, UNIT, DEFAULT_GUARD)) {
+      cluster.begin(Step.Kind.MAINTENANCE, "n1");
+      cluster.runFor(TWO_SECONDS);
+      cluster.shutDown("n1");
+      cluster.boot("n1");
+      cluster.awaitRunningElsewhere("web", "n1");
+
+      startFromOutside(cluster, "n1");
+
+      assertThat(cluster.isLogged("web is started from outside")).as(cluster::log).isFalse();
+    }
+  }
+
+  private static void stopByHandAndProbe(ScriptedCluster cluster) {
+    cluster.machine("n1").services.adopt("web", SimulatedServices.State.STOPPED);
+    cluster.succeed("cleanup", Map.of("resource", "web"));
+    cluster.runFor(Duration.ofSeconds(30));
   }
 }
