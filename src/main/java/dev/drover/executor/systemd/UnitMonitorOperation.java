@@ -62,10 +62,32 @@ final class UnitMonitorOperation extends UnitOperation {
       checkLater();
     } else if (mayBeStartedAgain()) {
       checkLater();
+    } else if (call.interval().isZero() && hasGuard(StartGuard.DEFAULT)) {
+      probeMembers(connection, service);
     } else {
-      new UnitStopCheck(this, service)
-          .findDoubt(connection, doubt -> handleStoppedUnit(service.status(), doubt));
+      checkStop(connection, service);
     }
+  }
+
+  /**
+   * The members of an umbrella start although its guard refuses it. They count as a running copy,
+   * which is stopped alone, whereas a failed probe would also restart the healthy service.
+   */
+  private void probeMembers(SystemdConnection connection, ServiceState service) {
+    handleOnAgentThread(
+        UmbrellaMembers.of(this, service).isAnyRunning(),
+        (isRunning, cause) -> {
+          if (cause == null && isRunning) {
+            finishWithExitCode(OcfExitCode.OK, "");
+          } else {
+            checkStop(connection, service);
+          }
+        });
+  }
+
+  private void checkStop(SystemdConnection connection, ServiceState service) {
+    new UnitStopCheck(this, service)
+        .findDoubt(connection, doubt -> handleStoppedUnit(service.status(), doubt));
   }
 
   /** Whether someone has just stopped the unit, and this node still lets them start it. */
@@ -98,8 +120,7 @@ final class UnitMonitorOperation extends UnitOperation {
     handleOnAgentThread(
         shared
             .containers()
-            .findDead(
-                new UnitLaunches(this, connection, service), service, hasGuard(StartGuard.STATED)),
+            .findDead(new UnitLaunches(this, connection, service), service, isGuardStated()),
         (dead, cause) -> {
           if (cause == null && dead.isPresent()) {
             finishWithExitCode(
@@ -117,7 +138,7 @@ final class UnitMonitorOperation extends UnitOperation {
   private void handleStoppedUnit(UnitStatus status, Optional<String> doubt) {
     if (doubt.isPresent()) {
       finishWithExitCode(OcfExitCode.GENERIC_ERROR, doubt.get());
-    } else if (shared.permits().revokeStanding(unit)) {
+    } else if (!keepsPermit() && shared.permits().revokeStanding(unit)) {
       // This result ends the claim, so it must have been true after the permit.
       shared.restarts().forget(unit);
       checkNow();
@@ -127,6 +148,10 @@ final class UnitMonitorOperation extends UnitOperation {
       finishWithExitCode(
           OcfExitCode.NOT_RUNNING, status.activeState.equals("inactive") ? "" : status.describe());
     }
+  }
+
+  private boolean keepsPermit() {
+    return !call.interval().isZero() && shared.permits().isStandingLent(unit);
   }
 
   /** A unit that Drover has not started gets its drop-in now, but not from a probe. */
