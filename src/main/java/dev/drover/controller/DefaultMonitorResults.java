@@ -15,7 +15,6 @@ import dev.drover.model.status.SignerConflict;
 import dev.drover.model.task.Task;
 import dev.drover.state.OperationHistoryWriter.HistoryEntry;
 import dev.drover.state.PlannedOperation;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,18 +38,29 @@ final class DefaultMonitorResults {
       return result;
     }
     String primitive = InstanceName.primitiveOf(entry.resource());
-    Optional<DefaultMonitor> known = memory().findDefaultMonitor(primitive, entry.intervalMs());
-    boolean hasSucceeded =
-        operation.isExpectedResult(result)
-            || known
-                .map(DefaultMonitor::hasSucceeded)
-                .orElseGet(() -> hasRecordedSuccess(operation));
-    if (!hasSucceeded && isUnmistakable(operation, result)) {
+    DefaultMonitor known =
+        memory()
+            .findDefaultMonitor(primitive, entry.intervalMs())
+            .orElseGet(() -> DefaultMonitor.unused(primitive, entry.intervalMs()));
+    if (operation.isExpectedResult(result) || hasProvedItself(known, operation)) {
+      remember(known.countingOn(operation.node()));
       return result;
     }
-    DefaultMonitor monitor = new DefaultMonitor(primitive, entry.intervalMs(), hasSucceeded);
+    if (isUnmistakable(operation, result)) {
+      return result;
+    }
+    remember(known.ignoredOn(operation.node()));
+    return OperationResult.exited(entry.expectedRc());
+  }
+
+  private void remember(DefaultMonitor monitor) {
     current.set(current.state().withMemory(memory().withDefaultMonitor(monitor)));
-    return hasSucceeded ? result : OperationResult.exited(entry.expectedRc());
+  }
+
+  /** A success on another node says nothing about an instance that is older than the defaults. */
+  private boolean hasProvedItself(DefaultMonitor monitor, PlannedOperation operation) {
+    return (monitor.hasSucceeded() && hasStartedUnderDefaults(operation))
+        || (!monitor.missingOn().contains(operation.node()) && hasRecordedSuccess(operation));
   }
 
   private boolean isDefaultMonitor(HistoryEntry entry) {
@@ -66,7 +76,7 @@ final class DefaultMonitorResults {
     return settings.hasMonitor(InstanceName.primitiveOf(entry.resource()), entry.intervalMs());
   }
 
-  /** Whether the same monitor has succeeded while the file still stated it. */
+  /** Whether the same monitor has succeeded on this node, perhaps while the file stated it. */
   private boolean hasRecordedSuccess(PlannedOperation operation) {
     HistoryEntry entry = operation.entry();
     return current.state().status().findNode(operation.node()).stream()

@@ -20,7 +20,7 @@ final class DefaultMonitorProblems extends ProblemSearch {
   List<ClusterProblem> find() {
     ClusterState state = observation.state();
     state.status().memory().defaultMonitors().stream()
-        .filter(monitor -> !monitor.hasSucceeded() && isRunning(monitor, state))
+        .filter(monitor -> isRunningUnseen(monitor, state))
         .map(DefaultMonitor::primitive)
         .distinct()
         .forEach(
@@ -34,10 +34,11 @@ final class DefaultMonitorProblems extends ProblemSearch {
     return problems;
   }
 
-  private static boolean isRunning(DefaultMonitor monitor, ClusterState state) {
+  private static boolean isRunningUnseen(DefaultMonitor monitor, ClusterState state) {
     return DefaultSettings.of(state.configuration())
             .hasMonitor(monitor.primitive(), monitor.intervalMs())
         && state.status().nodes().stream()
+            .filter(node -> monitor.missingOn().contains(node.name()))
             .flatMap(node -> node.activeResources().stream())
             .anyMatch(name -> InstanceName.primitiveOf(name).equals(monitor.primitive()));
   }

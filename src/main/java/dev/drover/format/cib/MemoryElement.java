@@ -110,7 +110,8 @@ final class MemoryElement {
           .add("monitored")
           .with("primitive", each.primitive())
           .with("every-ms", each.intervalMs())
-          .with("succeeded", each.hasSucceeded());
+          .with("succeeded", each.hasSucceeded())
+          .with("missing-on", String.join(" ", each.missingOn()));
     }
     memory.signerRecords().forEach((name, record) -> SignerElement.write(element, name, record));
     return element;
@@ -168,7 +169,10 @@ final class MemoryElement {
                 new DefaultMonitor(
                     child.get("primitive", ""),
                     document.number(child, "every-ms", 0),
-                    document.booleanValue(child, "succeeded", false)));
+                    document.booleanValue(child, "succeeded", false),
+                    Arrays.stream(child.get("missing-on", "").split(" "))
+                        .filter(name -> !name.isEmpty())
+                        .toList()));
         case "reported" ->
             attributes
                 .computeIfAbsent(node, first -> new TreeMap<>())

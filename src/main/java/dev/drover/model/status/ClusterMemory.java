@@ -364,7 +364,7 @@ public record ClusterMemory(
   }
 
   public Optional<DefaultMonitor> findDefaultMonitor(String primitive, long intervalMs) {
-    String key = new DefaultMonitor(primitive, intervalMs, false).key();
+    String key = DefaultMonitor.unused(primitive, intervalMs).key();
     return Optional.ofNullable(monitors == null ? null : monitors.get(key));
   }
 

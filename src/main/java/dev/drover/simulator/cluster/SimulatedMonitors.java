@@ -5,7 +5,6 @@ import dev.drover.controller.transition.OperationEffects;
 import dev.drover.controller.transition.OperationEffects.FailureCounter;
 import dev.drover.model.Role;
 import dev.drover.model.status.ClusterMemory;
-import dev.drover.model.status.DefaultMonitor;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
@@ -101,13 +100,13 @@ public final class SimulatedMonitors {
     return !result.isAsExpected(Task.MONITOR, due.operation.exitCode()) && counts(due);
   }
 
-  /** A default monitor does not count if it has never found its service running. */
+  /** A default monitor does not count where it has never found its service running. */
   private static boolean counts(DueMonitor due) {
     ClusterMemory memory = due.partition.state().status().memory();
     return memory
         .findDefaultMonitor(
             InstanceName.primitiveOf(due.operation.resource()), due.operation.intervalMs())
-        .map(DefaultMonitor::hasSucceeded)
+        .map(monitor -> !monitor.missingOn().contains(due.node))
         .orElse(true);
   }
 

@@ -71,6 +71,11 @@ class WronglyGreenTest {
         witnesses: [w]
         resources:
           - {primitive: signer, agent: "systemd:signer", options: {x-drover-handover-margin: 5s}}
+          - clone: followers
+            of:
+              primitive: follower
+              agent: systemd:follower
+              checks: {block: {http: "http://127.0.0.1:26657/status", block-time: cometbft}}
           - {primitive: disks, agent: "stonith:fence_scsi", parameters: {pcmk_host_list: "a,b"}}
         """;
 

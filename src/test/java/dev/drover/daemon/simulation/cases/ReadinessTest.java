@@ -180,14 +180,17 @@ class ReadinessTest {
     }
   }
 
+  private static String withLastingBans(String text) {
+    return text.replace("100}", "100, migration-threshold: 1, x-drover-retry-after: 0}");
+  }
+
   private static ClusterReadiness readiness(ScriptedCluster cluster) {
     return cluster.machine(cluster.awaitLeader()).member().orElseThrow().observe().readiness();
   }
 
   @Test
   void banAfterFailureIsReportedUntilCleanup() {
-    try (ScriptedCluster cluster =
-        start(2, text -> text.replace("100}", "100, migration-threshold: 1}"))) {
+    try (ScriptedCluster cluster = start(2, ReadinessTest::withLastingBans)) {
       cluster.begin(Kind.KILL_INSTANCE, "n1", "web");
       awaitStatus(
           cluster, "web cannot fail over.\n", "if n2 loses power", "$ drover resource cleanup web");
@@ -198,8 +201,7 @@ class ReadinessTest {
 
   @Test
   void obstacleAppearsBeforeTheAnswerIsCurrent() {
-    try (ScriptedCluster cluster =
-        start(2, text -> text.replace("100}", "100, migration-threshold: 1}"))) {
+    try (ScriptedCluster cluster = start(2, ReadinessTest::withLastingBans)) {
       cluster.begin(Kind.KILL_INSTANCE, "n1", "web");
       cluster.awaitStatus("web cannot fail over.");
       assertThat(status(cluster))
