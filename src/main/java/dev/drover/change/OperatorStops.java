@@ -1,5 +1,8 @@
 package dev.drover.change;
 
+import static dev.drover.change.InheritedStops.enclosing;
+import static dev.drover.change.InheritedStops.valueFor;
+
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
@@ -11,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a change of the text from undoing an operator's {@linkplain StopOption stop}. That is each
@@ -89,7 +91,7 @@ final class OperatorStops {
     StopOption option = StopOption.of(stop).orElseThrow();
     if (stop.kind() == Kind.RESOURCE_OPTION) {
       return present.findResource(stop.target()).stream()
-          .flatMap(OperatorStops::leaves)
+          .flatMap(InheritedStops::leaves)
           .filter(leaf -> option.covers(valueFor(leaf, option, present), stop.value()))
           .filter(leaf -> !isNamed(leaf, option))
           .flatMap(leaf -> explainLossFor(leaf, stop, next).stream())
@@ -98,8 +100,9 @@ final class OperatorStops {
     boolean isKept =
         stop.kind() == Kind.CLUSTER_OPTION
             ? option.isStop(option.valueIn(next.options()))
-            : next.findNode(stop.target()).stream()
-                .allMatch(node -> option.isStop(option.valueIn(node.attributes())));
+            : next.findNode(stop.target())
+                .map(node -> option.isStop(option.valueIn(node.attributes())))
+                .orElseGet(() -> isOverridden(stop));
     return isKept ? Optional.empty() : Optional.of(explainDrop(stop));
   }
 
@@ -111,9 +114,10 @@ final class OperatorStops {
           ? Optional.empty()
           : Optional.of(explainDrop(stop));
     }
-    return next.allResources()
-        .filter(added -> added.agent() != null && added.agent().equals(leaf.agent()))
-        .filter(added -> before.findResource(added.id()).isEmpty())
+    if (!outlastsOmission(leaf, stop, next)) {
+      return Optional.of(explainOmission(leaf, stop));
+    }
+    return InheritedStops.findRenamed(leaf, before, next)
         .filter(added -> !option.covers(valueFor(added, option, next), stop.value()))
         .findFirst()
         .map(
@@ -128,44 +132,49 @@ final class OperatorStops {
                         ShellCommand.quote(leaf.id())));
   }
 
+  /** Whether an omitted resource would still be stopped if a later file brought it back. */
+  private boolean outlastsOmission(
+      ResourceConfig leaf, ConfigurationOverride stop, Configuration next) {
+    StopOption option = StopOption.of(stop).orElseThrow();
+    boolean staysInText =
+        next.findResource(stop.target())
+            .filter(target -> option.covers(option.valueIn(target.meta()), stop.value()))
+            .isPresent();
+    return staysInText
+        || enclosing(leaf, before).stream()
+            .anyMatch(each -> isOverridden(stop.withTarget(each.id())));
+  }
+
+  /** Whether an override forbids at least as much as a stop does. */
+  private boolean isOverridden(ConfigurationOverride stop) {
+    StopOption option = StopOption.of(stop).orElseThrow();
+    return shown.stops().stream()
+        .anyMatch(each -> each.hasSameSubject(stop) && option.covers(each.value(), stop.value()));
+  }
+
+  private static String explainOmission(ResourceConfig leaf, ConfigurationOverride stop) {
+    return "%s, and that would be forgotten when the change removes %s%nhint: run `%s` to keep it whatever the file says, or `drover resource delete %s`"
+        .formatted(
+            StopOption.describe(stop),
+            leaf.id(),
+            StopCommands.toMake(stop),
+            ShellCommand.quote(leaf.id()));
+  }
+
   private String explainDrop(ConfigurationOverride stop) {
-    boolean isOverride = shown.stops().stream().anyMatch(stop::hasSameSubject);
     return "%s, and the change would end that%nhint: run `%s` to end it, or %s"
         .formatted(
             StopOption.describe(stop),
             StopCommands.toEnd(stop),
-            isOverride
+            isOverridden(stop)
                 ? "first give its members the option `%s=%s`".formatted(stop.name(), stop.value())
                 : "`%s` to keep it whatever the file says".formatted(StopCommands.toMake(stop)));
   }
 
   /** Whether the command sets the option for a resource, or for one that contains it. */
   private boolean isNamed(ResourceConfig leaf, StopOption option) {
-    return enclosing(leaf, after).stream()
+    return Stream.concat(Stream.of(leaf), enclosing(leaf, after).stream())
         .map(each -> option.toStop(each.id()))
         .anyMatch(stop -> named.stream().anyMatch(stop::hasSameSubject));
-  }
-
-  /** Returns the value of a resource, or else the one that it inherits. */
-  private static @Nullable String valueFor(
-      ResourceConfig leaf, StopOption option, Configuration configuration) {
-    String value = option.valueIn(configuration.resourceDefaults());
-    for (ResourceConfig each : enclosing(leaf, configuration)) {
-      String own = option.valueIn(each.meta());
-      value = own == null ? value : own;
-    }
-    return value;
-  }
-
-  /** Returns a resource and those that contain it, the outermost first. */
-  private static List<ResourceConfig> enclosing(ResourceConfig leaf, Configuration configuration) {
-    return configuration
-        .allResources()
-        .filter(each -> each.selfAndDescendants().anyMatch(part -> part.id().equals(leaf.id())))
-        .toList();
-  }
-
-  private static Stream<ResourceConfig> leaves(ResourceConfig resource) {
-    return resource.selfAndDescendants().filter(each -> each.members().isEmpty());
   }
 }

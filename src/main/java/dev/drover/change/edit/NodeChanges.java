@@ -5,6 +5,7 @@ import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.StopOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -34,9 +35,11 @@ public final class NodeChanges {
     }
   }
 
-  /** Removes a node with its settings, if the file has it. */
+  /** Removes a node with its settings and its maintenance, if the file has it. */
   public void remove(String node) {
     if (names().contains(node)) {
+      document.replaceOverride(
+          ConfigurationOverride.Kind.NODE_ATTRIBUTE, node, StopOption.NODE_MAINTENANCE.key());
       document.setSection(
           SECTION,
           document.section(SECTION) instanceof YamlNode.Mapping map

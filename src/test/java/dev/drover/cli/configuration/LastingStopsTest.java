@@ -2,10 +2,7 @@ package dev.drover.cli.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.change.ClusterStore;
 import dev.drover.levels.TestLevel;
-import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
-import dev.drover.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.transport.peer.OperatorRole;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
@@ -18,19 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LastingStopsTest extends SignerAndWebCluster {
   private static final String STOPPED = withSigner("options: {target-role: Stopped}");
   private static final String STOPS = "Stops and Maintenance";
-  private static final String GROUPED =
-      HEAD
-          + DEVICE
-          + WEB
-          + "  - {group: all, members: [{primitive: signer, agent: \"ocf:test:service\"}]}\n";
-
-  /** Stores a text as the commands of 0.7.0 do. */
-  private void storeAsOlderCommand(String text) throws IOException {
-    try (ClusterStore store = cluster.client("ann").openStore(false)) {
-      store.send(
-          new ApplyConfiguration(new ConfigurationFile("cluster.yaml", text, false, false), -1));
-    }
-  }
 
   @ParameterizedTest
   @CsvSource({
@@ -133,6 +117,51 @@ class LastingStopsTest extends SignerAndWebCluster {
     expect(1, apply(FILE) + " --force", "nothing was changed");
     expect(0, opposite);
     expect(0, apply(FILE));
+  }
+
+  @Test
+  void fileMustNotDropAStoredStopTogetherWithItsResource() throws IOException {
+    String without = FILE.replace(SIGNER, "");
+    storeAsOlderCommand(STOPPED);
+    assertThat(nodesOf("signer")).isEmpty();
+    expect(1, apply(without) + " --force", "signer is disabled", "`drover resource delete signer`");
+    expect(0, "resource meta signer target-role=Stopped");
+    expect(0, apply(without));
+    expect(0, apply(FILE));
+    assertThat(nodesOf("signer")).isEmpty();
+  }
+
+  @Test
+  void storedStopOfAGroupLetsAMemberGoOnlyIfItStaysOrACommandDeletesIt() throws IOException {
+    String one = GROUPED.replace("group: all,", "group: all, options: {target-role: Stopped},");
+    String two = one.replace("members: [", "members: [{primitive: ip, agent: ocf:test:service}, ");
+    storeAsOlderCommand(two);
+    assertThat(nodesOf("signer")).isEmpty();
+    expect(1, apply(FILE.replace(SIGNER, "")), "all is disabled");
+    expect(0, apply(one));
+    expect(0, apply(two));
+    expect(0, "resource delete ip");
+    expect(0, "resource delete signer");
+  }
+
+  @Test
+  void fileMustNotDropAStoredMaintenanceTogetherWithItsNode() throws IOException {
+    storeAsOlderCommand(
+        FILE.replace("[a, b]", "{a: {}, b: {}, c: {attributes: {maintenance: true}}}"));
+    expect(1, apply(FILE) + " --force", "the node c is in maintenance");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"systemd:sign.service", "service:sign"})
+  void otherSpellingOfAUnitDoesNotHideARenaming(String agent) throws IOException {
+    String unit =
+        "  - {primitive: old, agent: \"systemd:sign\", options: {target-role: Stopped}}\n";
+    expect(0, apply(FILE + unit) + " --force");
+    expect(0, "resource disable old");
+    expect(
+        1,
+        apply(FILE + "  - {primitive: new, agent: \"%s\"}\n".formatted(agent)) + " --force",
+        "new may be old under another name");
   }
 
   @Test

@@ -2,8 +2,14 @@ package dev.drover.cli.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.change.ClusterStore;
+import dev.drover.cli.Drover;
 import dev.drover.daemon.simulation.CommandCluster;
+import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
+import dev.drover.protocol.OperatorRequest.ConfigurationFile;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +28,11 @@ abstract class SignerAndWebCluster {
   static final String HEAD =
       "cluster: ring\ndefaults: {resource: {resource-stickiness: 1}}\nnodes: [a, b]\nresources:\n";
   static final String FILE = HEAD + DEVICE + SIGNER + WEB;
+  static final String GROUPED =
+      HEAD
+          + DEVICE
+          + WEB
+          + "  - {group: all, members: [{primitive: signer, agent: \"ocf:test:service\"}]}\n";
 
   @TempDir Path folder;
   CommandCluster cluster;
@@ -49,6 +60,14 @@ abstract class SignerAndWebCluster {
     return "config apply " + Files.writeString(folder.resolve("cluster.yaml"), text);
   }
 
+  /** Stores a text as the commands of 0.7.0 do. */
+  void storeAsOlderCommand(String text) throws IOException {
+    try (ClusterStore store = cluster.client("ann").openStore(false)) {
+      store.send(
+          new ApplyConfiguration(new ConfigurationFile("cluster.yaml", text, false, false), -1));
+    }
+  }
+
   String expect(int exitCode, String command, String... parts) {
     return expectOf("ann", exitCode, command, parts);
   }
@@ -58,6 +77,16 @@ abstract class SignerAndWebCluster {
     assertThat(output).as(command).startsWith(exitCode + " ");
     List.of(parts).forEach(part -> assertThat(output).as(command).contains(part));
     return output;
+  }
+
+  /** Runs a command with an event at a {@linkplain InterleavedAccess moment}. */
+  String runInterleaved(String command, String moment, InterleavedAccess.Event event) {
+    StringWriter out = new StringWriter();
+    PrintWriter writer = new PrintWriter(out);
+    String[] words = (command + " --site " + folder.resolve("ann.yaml")).split(" ");
+    int exitCode =
+        Drover.run(new InterleavedAccess(cluster.access(), moment, event), writer, writer, words);
+    return (exitCode + " " + out).replaceAll("\\s+", " ");
   }
 
   /** Returns the nodes on which a resource runs after the cluster has had time to act. */
