@@ -111,8 +111,9 @@ public record ClusterBackup(
   }
 
   private static YamlNode toNode(ConfigurationOverride override) {
-    Map<String, String> values =
-        new LinkedHashMap<>(new OverrideConfiguration(override).encode().arguments().values());
+    // No command will end a stop that has come from a backup.
+    var request = new OverrideConfiguration(override.withOwner(null));
+    Map<String, String> values = new LinkedHashMap<>(request.encode().arguments().values());
     Long end = override.endsAt();
     if (end != null) {
       values.put("until", Instant.ofEpochMilli(end).toString());

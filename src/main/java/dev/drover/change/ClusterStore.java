@@ -46,6 +46,7 @@ public final class ClusterStore implements ConfigurationStore {
   private ShownConfiguration shown = new ShownConfiguration(0, "");
   private ForecastScope forecastScope = ForecastScope.FULL;
   private @Nullable String requiredBasis;
+  private boolean guardsOverrides;
 
   /**
    * Creates a store that closes the session when it is closed.
@@ -188,6 +189,16 @@ public final class ClusterStore implements ConfigurationStore {
     requiredBasis = basis;
   }
 
+  /** Lets each later edit of a single override fail if anything has changed since it was read. */
+  public void guardOverrides() {
+    guardsOverrides = true;
+  }
+
+  /** Changes an override, unless the configuration has changed since it was read. */
+  CommandResponse overrideIfCurrent(ConfigurationOverride change) throws IOException {
+    return request(new OverrideConfiguration(change, List.of(), shown.index()));
+  }
+
   /** Reads the cluster's status. Its JSON is also YAML. */
   public YamlNode.Mapping readStatus() throws IOException, InputException {
     YamlNode root =
@@ -254,8 +265,15 @@ public final class ClusterStore implements ConfigurationStore {
       throws IOException, InputException {
     List<ConfigurationOverride> removals = removals(overrideChanges);
     if (configuration.text().equals(shown.text())) {
-      add(additions(overrideChanges));
-      removeOverrides(overrideChanges.stream().filter(each -> each.value() == null).toList());
+      if (guardsOverrides && overrideChanges.size() == 1) {
+        CommandResponse response = overrideIfCurrent(overrideChanges.get(0));
+        if (!response.succeeded()) {
+          return response;
+        }
+      } else {
+        add(additions(overrideChanges));
+        removeOverrides(overrideChanges.stream().filter(each -> each.value() == null).toList());
+      }
       read();
       return CommandResponse.ok(APPLIED + shown.index());
     }

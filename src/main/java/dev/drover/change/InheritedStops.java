@@ -2,10 +2,13 @@ package dev.drover.change;
 
 import dev.drover.executor.UnitName;
 import dev.drover.model.AgentId;
+import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.StopOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +33,20 @@ final class InheritedStops {
         .allResources()
         .filter(each -> each.selfAndDescendants().anyMatch(part -> part.id().equals(resource.id())))
         .toList();
+  }
+
+  /** Returns the stop that keeps a resource from running in any role. */
+  static Optional<ConfigurationOverride> findDisabling(
+      ResourceConfig resource, Configuration configuration) {
+    if (StopOption.STOP_ALL.isStop(StopOption.STOP_ALL.valueIn(configuration.options()))) {
+      return Optional.of(StopOption.STOP_ALL.toStop(""));
+    }
+    StopOption role = StopOption.TARGET_ROLE;
+    return enclosing(resource, configuration).stream()
+        .filter(each -> role.valueIn(each.meta()) != null)
+        .reduce((outer, inner) -> inner)
+        .filter(each -> role.covers(role.valueIn(each.meta()), Role.STOPPED.label()))
+        .map(each -> role.toStop(each.id()));
   }
 
   static Stream<ResourceConfig> leaves(ResourceConfig resource) {

@@ -69,12 +69,13 @@ final class OperatorStops {
    * Returns why the change is rejected, with the commands that end the stops; empty if it is not.
    */
   Optional<String> findRejection() {
-    Overrides overrides = new Overrides(shown.stops());
+    // The stop of a restart is about to end, so it must not stand in for an operator's.
+    Overrides overrides = new Overrides(shown.lastingStops());
     Configuration present = overrides.apply(before);
     Configuration next = overrides.apply(after);
     String reasons =
         Stream.concat(
-                shown.stops().stream(),
+                shown.lastingStops().stream(),
                 StopOption.findStops(before).stream().filter(stop -> !shown.isStatedByFile(stop)))
             .filter(stop -> named.stream().noneMatch(stop::hasSameSubject))
             .flatMap(stop -> explainLoss(stop, present, next).stream())
@@ -148,7 +149,7 @@ final class OperatorStops {
   /** Whether an override forbids at least as much as a stop does. */
   private boolean isOverridden(ConfigurationOverride stop) {
     StopOption option = StopOption.of(stop).orElseThrow();
-    return shown.stops().stream()
+    return shown.lastingStops().stream()
         .anyMatch(each -> each.hasSameSubject(stop) && option.covers(each.value(), stop.value()));
   }
 

@@ -14,6 +14,7 @@ import dev.drover.protocol.OperatorRequest.ShowAgentMetadata;
 import dev.drover.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.protocol.ResponseData.ConfigurationState;
 import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.ConfigurationOverride.Overrides;
 import dev.drover.state.StopOption;
 import java.io.IOException;
 import java.util.HexFormat;
@@ -69,7 +70,7 @@ public record ShownConfiguration(
   }
 
   /** Whether the leader has a protocol version before 8. */
-  boolean isFromOlderLeader() {
+  public boolean isFromOlderLeader() {
     return statedStops == null;
   }
 
@@ -85,6 +86,20 @@ public record ShownConfiguration(
                     .stream())
         .filter(StopOption::isStop)
         .toList();
+  }
+
+  /** Returns the stops without those that a command has made for its own work. */
+  List<ConfigurationOverride> lastingStops() {
+    return stops().stream().filter(stop -> stop.owner() == null).toList();
+  }
+
+  /** Returns the stop by which a resource is disabled, which may be that of its group. */
+  public Optional<ConfigurationOverride> findDisabling(String resource)
+      throws IOException, InputException {
+    Configuration effective = new Overrides(stops()).apply(configuration());
+    return effective
+        .findResource(resource)
+        .flatMap(found -> InheritedStops.findDisabling(found, effective));
   }
 
   /** Whether a file is known to have added a stop of the text. */

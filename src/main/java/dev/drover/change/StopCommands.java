@@ -5,7 +5,7 @@ import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.StopOption;
 
 /** Writes the commands that make and end a {@linkplain StopOption stop}, for hints. */
-final class StopCommands {
+public final class StopCommands {
   private StopCommands() {}
 
   static String toMake(ConfigurationOverride stop) {
@@ -23,7 +23,7 @@ final class StopCommands {
     };
   }
 
-  static String toEnd(ConfigurationOverride stop) {
+  public static String toEnd(ConfigurationOverride stop) {
     String target = ShellCommand.quote(stop.target());
     return switch (StopOption.of(stop).orElseThrow()) {
       case TARGET_ROLE -> "drover resource enable " + target;

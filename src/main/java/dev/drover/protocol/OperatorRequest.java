@@ -376,13 +376,20 @@ public sealed interface OperatorRequest {
    * Makes an override, or removes it if it has no value.
    *
    * @param otherTargets get the same change, which needs the same role
+   * @param expectedIndex the index that the configuration must have; -1 for any. Leaders before
+   *     protocol version 8 ignore it.
    */
-  record OverrideConfiguration(ConfigurationOverride override, List<String> otherTargets)
+  record OverrideConfiguration(
+      ConfigurationOverride override, List<String> otherTargets, long expectedIndex)
       implements OperatorRequest, Change {
     public static final String VERB = "amend";
 
     public OverrideConfiguration(ConfigurationOverride override) {
       this(override, List.of());
+    }
+
+    public OverrideConfiguration(ConfigurationOverride override, List<String> otherTargets) {
+      this(override, otherTargets, -1);
     }
 
     /** Returns the change of each target. */
@@ -400,11 +407,16 @@ public sealed interface OperatorRequest {
               .with("others", otherTargets.isEmpty() ? null : String.join("\n", otherTargets))
               .with("name", override.name())
               .with("value", override.value())
-              .with("role", label(override.role())));
+              .with("role", label(override.role()))
+              .with("owner", override.owner())
+              .with("expected", expectedIndex < 0 ? null : expectedIndex));
     }
 
     public static OverrideConfiguration read(CommandArguments arguments) {
-      return new OverrideConfiguration(read(arguments, ""), arguments.lines("others"));
+      return new OverrideConfiguration(
+          read(arguments, "").withOwner(arguments.get("owner")),
+          arguments.lines("others"),
+          arguments.expectedIndex());
     }
 
     private static ConfigurationOverride read(CommandArguments arguments, String prefix) {

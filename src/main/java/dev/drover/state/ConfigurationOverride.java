@@ -43,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  *     before protocol version 8 ignore it.
  * @param departure true if the leader removes this ban as soon as its resource has moved; otherwise
  *     null. Members before protocol version 8 ignore it, and let the ban expire.
+ * @param owner identifies the command that has made a stop only for its own work, and will end it;
+ *     null for an operator's stop. Members before protocol version 8 ignore it.
  */
 public record ConfigurationOverride(
     Kind kind,
@@ -56,7 +58,8 @@ public record ConfigurationOverride(
     @Nullable SwitchoverRecord switchoverRecord,
     @Nullable RestartRecord restartRecord,
     @Nullable String author,
-    @Nullable Boolean departure) {
+    @Nullable Boolean departure,
+    @Nullable String owner) {
   /** Begins the name of a node attribute or resource option that sets a capacity. */
   public static final String UTILIZATION_PREFIX = "#utilization-";
 
@@ -118,6 +121,7 @@ public record ConfigurationOverride(
         switchoverRecord,
         restartRecord,
         null,
+        null,
         null);
   }
 
@@ -153,14 +157,16 @@ public record ConfigurationOverride(
         switchoverRecord,
         restartRecord,
         author,
-        departure);
+        departure,
+        owner);
   }
 
   /** Returns a stop with its author, and any other override unchanged. */
   ConfigurationOverride withAuthor(String operator) {
     return StopOption.isStop(this)
         ? new ConfigurationOverride(
-            kind, target, name, value, changedAt, endsAt, role, null, null, null, operator, null)
+            kind, target, name, value, changedAt, endsAt, role, null, null, null, operator, null,
+            owner)
         : this;
   }
 
@@ -178,7 +184,26 @@ public record ConfigurationOverride(
         null,
         null,
         null,
-        true);
+        true,
+        null);
+  }
+
+  /** Returns the override as one that a command ends by itself; as an operator's if it is null. */
+  public ConfigurationOverride withOwner(@Nullable String command) {
+    return new ConfigurationOverride(
+        kind,
+        target,
+        name,
+        value,
+        changedAt,
+        endsAt,
+        role,
+        switchover,
+        switchoverRecord,
+        restartRecord,
+        author,
+        departure,
+        command);
   }
 
   /** Whether this is the ban of a move without a target. */
@@ -239,7 +264,19 @@ public record ConfigurationOverride(
   /** Returns a removal that removes no override which replaces this one meanwhile. */
   public ConfigurationOverride exactRemoval() {
     return new ConfigurationOverride(
-        kind, target, name, null, null, endsAt, null, switchover, null, null, null, departure);
+        kind,
+        target,
+        name,
+        null,
+        null,
+        endsAt,
+        null,
+        switchover,
+        null,
+        null,
+        null,
+        departure,
+        null);
   }
 
   /**
@@ -254,7 +291,8 @@ public record ConfigurationOverride(
     SwitchoverRecord record = switchoverRecord == null ? null : switchoverRecord.withoutSecret();
     return isPublic
         ? new ConfigurationOverride(
-            kind, target, name, value, null, endsAt, role, switchover, record, restartRecord)
+                kind, target, name, value, null, endsAt, role, switchover, record, restartRecord)
+            .withOwner(owner)
         : removal();
   }
 
@@ -298,7 +336,8 @@ public record ConfigurationOverride(
             switchoverRecord,
             restartRecord,
             author,
-            departure)
+            departure,
+            owner)
         .describeWithSecrets();
   }
 

@@ -47,6 +47,11 @@ public final class StopOverrides {
         .map(ConfigurationOverride::value);
   }
 
+  /** Whether a command's {@linkplain ConfigurationOverride#owner own} stop is still in place. */
+  public boolean hasStopOf(String owner) {
+    return present.stream().anyMatch(stop -> owner.equals(stop.owner()));
+  }
+
   /** Notes the stops among changed settings, and returns the changes of the text. */
   Map<String, String> separate(
       Kind kind, String target, Map<String, String> changes, Configuration stored) {

@@ -7,8 +7,8 @@ import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationChange.Result;
 import dev.drover.change.ConfigurationStore;
 import dev.drover.change.InterruptionNotice;
+import dev.drover.change.StopCommands;
 import dev.drover.change.edit.ClusterDocument;
-import dev.drover.change.edit.ResourceChanges;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
@@ -18,11 +18,12 @@ import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.StopOption;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 
 /**
  * Restarts a resource by two changes. The first one overrides its target role, and the second one
- * undoes that.
+ * undoes that, unless another stop has taken its place.
  */
 final class ResourceRestart {
   private static final String TARGET_ROLE = "target-role";
@@ -32,6 +33,12 @@ final class ResourceRestart {
 
   private final String resource;
   private final Duration retryInterval;
+
+  /** Marks the stop of this restart. An operator's {@code disable} replaces a stop with a mark. */
+  private final String owner = "restart-" + UUID.randomUUID();
+
+  /** Whether the leader has stored that mark, which one of release 0.7.0 does not. */
+  private boolean isMarked;
 
   /** The role that a command had set before; empty if there was none. */
   private String targetRole = "";
@@ -62,6 +69,7 @@ final class ResourceRestart {
   int run(ClusterStore store, Mode mode, Duration timeout, ResultPrinter printer)
       throws IOException, InputException {
     ClusterWait clusterWait = new ClusterWait(store);
+    store.guardOverrides();
     Result stop;
     boolean isStopped;
     try {
@@ -69,6 +77,7 @@ final class ResourceRestart {
           new ConfigurationChange(store, mode, ForecastScope.UNDONE)
               .run(
                   document -> {
+                    isMarked = !store.shown().isFromOlderLeader();
                     stop(document);
                     InterruptionNotice.set(mode.isSimulation() ? null : describeInterruption());
                   });
@@ -91,6 +100,10 @@ final class ResourceRestart {
     if (isUnknown) {
       return printer.print(stop);
     }
+    Optional<ConfigurationOverride> remaining = store.shown().findDisabling(resource);
+    if (remaining.isPresent()) {
+      return printer.printFailure(describeRemaining(remaining.get()));
+    }
     if (isStopped && !clusterWait.defeatedRequests().isEmpty()) {
       return printer.printDefeats(
           clusterWait.defeatedRequests(), resource + " was not restarted, and is enabled again");
@@ -98,6 +111,11 @@ final class ResourceRestart {
     return isStopped
         ? printer.waitAndPrint(clusterWait, start, timeout)
         : printer.printTimeout(resource + " did not stop in time, and is enabled again");
+  }
+
+  private String describeRemaining(ConfigurationOverride stop) {
+    return "%s was not started again, because %s%nhint: see `drover status` for who has done that; `%s` ends it"
+        .formatted(resource, StopOption.describe(stop), StopCommands.toEnd(stop));
   }
 
   private String describeInterruption() {
@@ -122,12 +140,17 @@ final class ResourceRestart {
           "a resource that is not disabled",
           "use `drover resource enable " + resource + "` to start it");
     }
-    new ResourceChanges(document).changeOptions(resource, Map.of(TARGET_ROLE, "Stopped"));
+    document.stops().request(StopOption.TARGET_ROLE.toStop(resource).withOwner(owner));
+    document.addSubject(resource);
     mayBeStopped = true;
   }
 
   /** Leaves the text alone, in which a file may have stopped the resource meanwhile. */
   private void restoreRole(ClusterDocument document) {
+    document.addSubject(resource);
+    if (isMarked && !document.stops().hasStopOf(owner)) {
+      return;
+    }
     if (targetRole.isEmpty()) {
       document.replaceOverride(ConfigurationOverride.Kind.RESOURCE_OPTION, resource, TARGET_ROLE);
     } else {
@@ -137,7 +160,6 @@ final class ResourceRestart {
               new ConfigurationOverride(
                   ConfigurationOverride.Kind.RESOURCE_OPTION, resource, TARGET_ROLE, targetRole));
     }
-    document.addSubject(resource);
   }
 
   /**

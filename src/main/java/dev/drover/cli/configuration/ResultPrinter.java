@@ -131,7 +131,16 @@ final class ResultPrinter {
   int printDefeats(List<DefeatedRequest> defeated, String consequence) {
     String holds =
         defeated.stream().map(DefeatedRequest::sentence).collect(Collectors.joining("\n"));
-    Diagnostics.error(err, holds + "\nhint: " + consequence);
+    return printFailure(holds + "\nhint: " + consequence);
+  }
+
+  /**
+   * Prints that the command has not had its effect.
+   *
+   * @return the exit code
+   */
+  int printFailure(String message) {
+    Diagnostics.error(err, message);
     return ExitCode.ofCheck(false);
   }
 

@@ -272,6 +272,10 @@ public final class ConfigurationCommandHandler {
   }
 
   public void override(OverrideConfiguration command, LeaderCommandContext request) {
+    if (!hasIndex(command.expectedIndex())) {
+      request.reject("the configuration was changed concurrently\nhint: run the command again");
+      return;
+    }
     ConfigurationOverride override = command.override();
     List<ConfigurationOverride> changes = withVoiding(command, request);
     changes.stream().filter(each -> !isRemoval(each)).forEach(each -> check(each, request));
@@ -289,6 +293,15 @@ public final class ConfigurationCommandHandler {
     } else {
       commit.run();
     }
+  }
+
+  /**
+   * Whether the next entry of the log would change the expected configuration. The leader decides
+   * that, because older members would ignore a condition in the entry.
+   */
+  private boolean hasIndex(long expected) {
+    return expected < 0
+        || (expected == stored.snapshot().configurationIndex() && !stored.hasUncommittedChanges());
   }
 
   /**
