@@ -24,6 +24,7 @@ import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
 import dev.drover.state.EligibilityRecord;
+import dev.drover.state.StopOption;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,11 +41,11 @@ import org.jspecify.annotations.Nullable;
  * of them could start a resource that the rest keeps stopped.
  */
 public final class ClusterRestoration {
+  /** All restores are the same owner, so that one ends what an interrupted one has left. */
   private static final ConfigurationOverride MAINTENANCE =
-      new ConfigurationOverride(Kind.CLUSTER_OPTION, "", "maintenance-mode", "true");
+      StopOption.CLUSTER_MAINTENANCE.toStop("").withOwner("restore");
 
-  private static final ConfigurationOverride NO_MAINTENANCE =
-      new ConfigurationOverride(Kind.CLUSTER_OPTION, "", "maintenance-mode", null);
+  private static final ConfigurationOverride NO_MAINTENANCE = MAINTENANCE.removal();
 
   /** The shortest time for which an override can be made. */
   private static final long MIN_OVERRIDE_MS = 1000;
@@ -84,6 +85,7 @@ public final class ClusterRestoration {
         plan.hasNewRules() ? RestoredRules.check(store, backup.rules()) : null;
     var file = new ConfigurationFile(text.name(), text.text(), store.isForced(), true);
     List<ConfigurationOverride> changes = new ArrayList<>(plan.overrides());
+    changes.addAll(plan.keptStops());
     changes.addAll(plan.voiding());
     changes.removeIf(each -> each.removalIfEnded(Instant.now()).isPresent());
     // A backup must be able to replace rules that fail, and they say nothing about its effect.
@@ -129,15 +131,22 @@ public final class ClusterRestoration {
     ConfigurationOverride formerMaintenance = maintenanceIn(present);
     InterruptionNotice.set(
         "the restore is incomplete, and the cluster may stay in maintenance mode\nhint: run the command again");
-    long index = commit(new OverrideConfiguration(MAINTENANCE));
+    long index = changeMaintenance(MAINTENANCE);
     try {
       if (!isUnchanged(present)) {
-        make(formerMaintenance);
+        changeMaintenance(formerMaintenance);
         return CommandResponse.rejected(
             "another operator changed the cluster concurrently, so nothing was restored\nhint: run the command again");
       }
       if (rulesChange != null) {
         commit(rulesChange);
+      }
+      // After the file has changed, a repeated restore could no longer find these stops.
+      List<ConfigurationOverride> ofNewNames = findStopsOfNewNames(plan);
+      for (ConfigurationOverride stop : plan.keptStops()) {
+        if (!ofNewNames.contains(stop)) {
+          index = commit(new OverrideConfiguration(stop, List.of(), index));
+        }
       }
       // The file of a migrated cluster says `started`, and would start another migration.
       for (ConfigurationOverride override : plan.overrides()) {
@@ -148,6 +157,9 @@ public final class ClusterRestoration {
       if (plan.hasNewConfiguration()) {
         FailedCommandException.requireSuccess(store.apply(new ApplyConfiguration(file, index)));
       }
+      for (ConfigurationOverride stop : ofNewNames) {
+        make(stop);
+      }
       voidEligibility(plan);
       for (ConfigurationOverride override : plan.overrides()) {
         if (override.value() != null && Secrets.isMasked(override.name(), override.value())) {
@@ -156,7 +168,11 @@ public final class ClusterRestoration {
           make(override);
         }
       }
-      make(maintenanceIn(backup));
+      if (!store.shown().isFromOlderLeader() || !keepsMaintenance(present, plan)) {
+        changeMaintenance(maintenanceIn(backup));
+      }
+    } catch (OutdatedForecastException nothingChanged) {
+      throw nothingChanged;
     } catch (IOException | InputException failure) {
       int exitCode =
           failure instanceof FailedCommandException rejected
@@ -175,6 +191,41 @@ public final class ClusterRestoration {
             .collect(Collectors.joining("\n")));
   }
 
+  /** Returns the kept stops that the leader accepts only once the backup's file is applied. */
+  private List<ConfigurationOverride> findStopsOfNewNames(RestorePlan plan)
+      throws IOException, InputException {
+    Configuration stored = store.configurationIn(store.shown().text());
+    return plan.keptStops().stream()
+        .filter(stop -> stop.kind() == Kind.RESOURCE_OPTION)
+        .filter(stop -> stored.findResource(stop.target()).isEmpty())
+        .toList();
+  }
+
+  private static boolean keepsMaintenance(ClusterBackup present, RestorePlan plan) {
+    return KeptStops.covers(RestorePlan.lastingStops(present), MAINTENANCE)
+        || KeptStops.covers(plan.keptStops(), MAINTENANCE);
+  }
+
+  /**
+   * Changes the cluster's maintenance, unless it is an operator's, and returns the index of the
+   * configuration. An older leader does not say whose it is.
+   */
+  private long changeMaintenance(ConfigurationOverride change) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      store.read();
+      ShownConfiguration shown = store.shown();
+      if (!shown.isFromOlderLeader() && KeptStops.covers(shown.lastingStops(), MAINTENANCE)) {
+        return shown.index();
+      }
+      CommandResponse response = store.overrideIfCurrent(change);
+      if (response.exitCode() != CommandResponse.REJECTED
+          || attempt == ForecastRetry.MAX_ATTEMPTS) {
+        return ClusterStore.requireCommitted(response).index();
+      }
+      store.timer().pause(ForecastRetry.DELAY);
+    }
+  }
+
   private void voidEligibility(RestorePlan plan) throws IOException {
     for (ConfigurationOverride change : plan.voiding()) {
       commit(new OverrideConfiguration(change));
@@ -185,6 +236,8 @@ public final class ClusterRestoration {
     ClusterBackup now = ClusterBackup.of(store.request(new ExportState()));
     return now.configuration().equals(present.configuration())
         && now.rules().equals(present.rules())
+        && RestorePlan.lastingStops(now).stream()
+            .allMatch(stop -> isMaintenance(stop) || present.overrides().contains(stop))
         && RestorePlan.create(now, present, null).overrides().stream()
             .allMatch(ClusterRestoration::isMaintenance);
   }

@@ -7,6 +7,7 @@ import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.ConfigurationOverride.Overrides;
 import dev.drover.state.EligibilityRecord;
 import dev.drover.state.ListedNodes;
 import dev.drover.state.OperatorRevocation;
@@ -15,16 +16,18 @@ import dev.drover.transport.peer.NodeList;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What must change so that a cluster becomes as in a backup. Operators who were removed since then
- * stay removed, resources stay stopped or unmanaged if a command has made them so, and a configured
- * cluster keeps what it knows about the disks of DRBD.
+ * stay removed, each {@linkplain StopOption stop} is kept, and a configured cluster keeps what it
+ * knows about the disks of DRBD.
  *
  * @param overrides those to make, and removals of others
+ * @param keptStops the overrides that keep the stops which the backup would end
  * @param records the records of eligibility in the cluster or the backup, which are voided
  * @param voiding the changes that void them
  */
@@ -32,6 +35,7 @@ public record RestorePlan(
     boolean hasNewConfiguration,
     boolean hasNewRules,
     List<ConfigurationOverride> overrides,
+    List<ConfigurationOverride> keptStops,
     List<EligibilityRecord> records,
     List<ConfigurationOverride> voiding) {
   /**
@@ -52,7 +56,7 @@ public record RestorePlan(
     List<ConfigurationOverride> overrides = new ArrayList<>();
     for (ConfigurationOverride override : present.overrides()) {
       if (!OperatorRevocation.isRevocation(override)
-          && !isStopOfResource(override)
+          && !outlastsRestore(override)
           && !DrbdFencing.isMark(override)
           && !EligibilityRecord.isPart(override)
           && !isScoreOfAny(records, override)
@@ -62,7 +66,7 @@ public record RestorePlan(
     }
     for (ConfigurationOverride override : backup.overrides()) {
       if (hasSubject(configuration, override)
-          && present.overrides().stream().noneMatch(other -> outweighs(other, override))
+          && !KeptStops.covers(lastingStops(present), override)
           && !belongsToAny(records, override)
           && !isScoreOfAny(records, override)
           && (present.configuration().isBlank() || !DrbdFencing.isMark(override))
@@ -70,25 +74,40 @@ public record RestorePlan(
         overrides.add(override);
       }
     }
+    Configuration stored =
+        ListedNodes.applyTo(
+            new ShownConfiguration(0, present.configuration()).configuration(), nodes);
+    List<ConfigurationOverride> lasting = withoutOwned(present.overrides());
+    List<ConfigurationOverride> keptStops =
+        KeptStops.find(
+            new Overrides(lasting).apply(stored),
+            backup.configuration().isBlank() ? stored : configuration,
+            Overrides.change(lasting, overrides, 0));
+    overrides.removeIf(override -> keptStops.stream().anyMatch(override::hasSameSubject));
     return new RestorePlan(
         !backup.configuration().isBlank()
             && !present.configuration().equals(backup.configuration()),
         !present.rules().equals(backup.rules()),
         overrides,
+        keptStops,
         records,
         toVoiding(records, RemoteNodes.declaredIn(configuration)));
   }
 
-  /** A signer may have been disabled since the backup, because its key signs elsewhere. */
-  private static boolean isStopOfResource(ConfigurationOverride override) {
-    return override.kind() == ConfigurationOverride.Kind.RESOURCE_OPTION
-        && StopOption.isStop(override);
+  /** A restart ends its own stop. The maintenance of an interrupted restore ends with this one. */
+  private static boolean outlastsRestore(ConfigurationOverride override) {
+    return StopOption.isStop(override)
+        && (override.owner() == null
+            || override.kind() == ConfigurationOverride.Kind.RESOURCE_OPTION);
   }
 
-  private static boolean outweighs(ConfigurationOverride present, ConfigurationOverride saved) {
-    return isStopOfResource(present)
-        && present.hasSameSubject(saved)
-        && StopOption.of(present).orElseThrow().covers(present.value(), saved.value());
+  /** Returns the overrides that are an operator's stops. */
+  static List<ConfigurationOverride> lastingStops(ClusterBackup state) {
+    return withoutOwned(state.overrides()).stream().filter(StopOption::isStop).toList();
+  }
+
+  private static List<ConfigurationOverride> withoutOwned(List<ConfigurationOverride> overrides) {
+    return overrides.stream().filter(each -> each.owner() == null).toList();
   }
 
   private static List<EligibilityRecord> findRecords(ClusterBackup present, ClusterBackup backup) {
@@ -139,6 +158,7 @@ public record RestorePlan(
   private static boolean isSame(ConfigurationOverride one, ConfigurationOverride other) {
     return one.hasSameSubject(other)
         && one.role() == other.role()
+        && Objects.equals(one.owner(), other.owner())
         && String.valueOf(one.value()).equals(String.valueOf(other.value()))
         && String.valueOf(one.endsAt()).equals(String.valueOf(other.endsAt()));
   }
@@ -147,9 +167,8 @@ public record RestorePlan(
   List<String> describe(ClusterBackup present, ClusterBackup backup) {
     List<String> lines = new ArrayList<>(overrides.isEmpty() ? List.of() : List.of("Overrides:"));
     overrides.forEach(override -> lines.add("  " + override.describe()));
-    present.overrides().stream()
-        .filter(RestorePlan::isStopOfResource)
-        .filter(stop -> backup.overrides().stream().noneMatch(stop::hasSameSubject))
+    Overrides.change(lastingStops(present), keptStops, 0).stream()
+        .filter(stop -> !KeptStops.covers(backup.overrides(), stop))
         .forEach(
             stop ->
                 lines.add(
@@ -178,6 +197,10 @@ public record RestorePlan(
   }
 
   public boolean isEmpty() {
-    return !hasNewConfiguration && !hasNewRules && overrides.isEmpty() && records.isEmpty();
+    return !hasNewConfiguration
+        && !hasNewRules
+        && overrides.isEmpty()
+        && keptStops.isEmpty()
+        && records.isEmpty();
   }
 }
