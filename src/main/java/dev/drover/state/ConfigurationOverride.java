@@ -487,12 +487,18 @@ public record ConfigurationOverride(
       return sets;
     }
 
-    private static LocationConstraint location(ConfigurationOverride override, Configuration file) {
+    private static String idOfLocation(ConfigurationOverride override) {
+      if (override.belongsToDeparture()) {
+        return LocationConstraint.idOfDeparture(override.target(), override.name());
+      }
       SwitchoverRecord record = override.switchoverRecord();
-      String id =
-          record != null && record.failure() != null
-              ? SwitchoverConstraint.RETURN.idFor(override.target(), override.name())
-              : "%s-%s-on-%s".formatted(ID, override.target(), override.name());
+      return record != null && record.failure() != null
+          ? SwitchoverConstraint.RETURN.idFor(override.target(), override.name())
+          : "%s-%s-on-%s".formatted(ID, override.target(), override.name());
+    }
+
+    private static LocationConstraint location(ConfigurationOverride override, Configuration file) {
+      String id = idOfLocation(override);
       if (override.belongsToSwitchover()
           && override.movesResource()
           && override.role() == Role.PROMOTED) {

@@ -33,6 +33,19 @@ public record LocationConstraint(
   private static final Pattern COMMAND_IDS =
       Pattern.compile("(" + COMMAND_ID + "|cli-prefer|cli-ban)-.+");
 
+  /** In the id of any other move, the name of a resource follows the first hyphen. */
+  private static final String DEPARTURE_PREFIX = COMMAND_ID + "--departure-";
+
+  /** Returns the id of the ban by which a move without a target makes a resource leave a node. */
+  public static String idOfDeparture(String resource, String node) {
+    return DEPARTURE_PREFIX + resource + "-on-" + node;
+  }
+
+  /** Returns whether this is the id of such a ban, which ends with its move. */
+  public static boolean isDeparture(String id) {
+    return id.startsWith(DEPARTURE_PREFIX);
+  }
+
   /**
    * Returns whether a command that moves or bans a resource made the constraint with this id, of
    * Drover or of Pacemaker.

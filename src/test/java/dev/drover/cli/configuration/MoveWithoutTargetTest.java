@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.daemon.TestScripts;
 import dev.drover.levels.TestLevel;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,6 +74,73 @@ class MoveWithoutTargetTest extends SignerAndWebCluster {
     expect(0, "node standby b --wait=1min");
     expect(1, "resource move web", "no other node can take web over");
     assertThat(nodesOf("web")).containsExactly("a");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 30})
+  void moveThatOnlyARetryWouldAllowIsRejected(int secondsLater) throws IOException {
+    String broken = failUntilItMoves("web");
+    var unused = cluster.simulation().time.runUntil(() -> false, Duration.ofSeconds(secondsLater));
+    String hint = "drover resource cleanup web";
+    expect(1, "resource move web --dry-run", "no other node can take web over", hint);
+    expect(1, "resource move web --wait=1min", "no other node can take web over", hint);
+    assertThat(nodesOf("web")).hasSize(1).doesNotContain(broken);
+    expect(0, "resource cleanup web");
+    expect(0, "cluster wait");
+    expect(0, "resource move web --wait=1min");
+    assertThat(nodesOf("web")).containsExactly(broken);
+  }
+
+  @Test
+  void groupDoesNotMoveToWhereAMemberHasFailed() throws IOException {
+    expect(0, apply(FILE + SHOP) + " --wait=1min");
+    String broken = failUntilItMoves("app");
+    var unused = cluster.simulation().time.runUntil(() -> false, Duration.ofSeconds(30));
+    expect(1, "resource move shop", "no other node can take shop over", "resource cleanup app");
+    assertThat(nodesOf("app")).hasSize(1).doesNotContain(broken);
+  }
+
+  /** Returns the node that the resource has left. */
+  private String failUntilItMoves(String resource) throws IOException {
+    String node = nodesOf(resource).get(0);
+    Path here = folder.resolve("services/" + resource + "." + node);
+    Path there = here.resolveSibling(resource + (node.equals("a") ? ".b" : ".a"));
+    while (!Files.exists(there)) {
+      Files.delete(here);
+      cluster.waitUntil("it runs again", () -> Files.exists(here) || Files.exists(there));
+      var unused = nodesOf(resource);
+    }
+    return node;
+  }
+
+  @Test
+  void banLastsWhileTheServiceStops() {
+    List<String> source = nodesOf("web");
+    cluster.holdStops("web");
+    expect(0, "resource move web");
+    expect(0, "node standby " + (source.contains("a") ? "b" : "a"));
+    var unused = nodesOf("web");
+    expect(0, "status --full", "web is banned from", "for a move");
+    cluster.releaseStops("web");
+    assertThat(nodesOf("web")).isEqualTo(source);
+  }
+
+  @Test
+  void moveThatEndsWhereItBeganSaysSo() throws IOException {
+    String other = nodesOf("web").contains("a") ? "b" : "a";
+    String failure = "[ \"$1 $OCF_RESKEY_CRM_meta_on_node\" = 'start %s' ] && exit 1\ncase ";
+    TestScripts.write(
+        folder,
+        "ocf/resource.d/test/service",
+        TestScripts.SERVICE_AGENT.replace("case ", failure.formatted(other)));
+    expect(1, "resource move web --wait=1min", "error: web is not where");
+  }
+
+  @Test
+  void previewDoesNotWarnOfABanThatEndsByItself() {
+    assertThat(expect(0, "resource move web --dry-run"))
+        .doesNotContain("move-not-cleared", "single-node", "resource clear");
+    expect(0, "resource ban web --dry-run", "move-not-cleared");
   }
 
   @ParameterizedTest

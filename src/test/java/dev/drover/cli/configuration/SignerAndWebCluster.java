@@ -22,6 +22,13 @@ abstract class SignerAndWebCluster {
   static final String HEAD =
       "cluster: ring\ndefaults: {resource: {resource-stickiness: 1}}\nnodes: [a, b]\nresources:\n";
   static final String FILE = HEAD + DEVICE + SIGNER + WEB;
+  static final String SHOP =
+      """
+        - group: shop
+          members:
+            - {primitive: db, agent: "ocf:test:service"}
+            - {primitive: app, agent: "ocf:test:service"}
+      """;
 
   @TempDir Path folder;
   CommandCluster cluster;

@@ -259,6 +259,15 @@ public final class CommandCluster implements AutoCloseable {
     scripts.heldStarts.remove(resource);
   }
 
+  /** Keeps the stops of a resource in progress until {@link #releaseStops}. */
+  public void holdStops(String resource) {
+    scripts.heldStops.add(resource);
+  }
+
+  public void releaseStops(String resource) {
+    scripts.heldStops.remove(resource);
+  }
+
   /** Keeps the checks of the configuration from running in any daemon. */
   public void holdChecks() {
     cluster.machines().stream()

@@ -30,6 +30,9 @@ final class ScriptAgents implements AutoCloseable {
   /** The resources whose starts do not complete. */
   final Set<String> heldStarts = new HashSet<>();
 
+  /** The resources whose stops do not complete. */
+  final Set<String> heldStops = new HashSet<>();
+
   private final MachineExecutor executor;
   private final InstalledAgents installedAgents;
   private final AutostartFinder autostartFinder;
@@ -60,7 +63,7 @@ final class ScriptAgents implements AutoCloseable {
     if (result.isDone()) {
       return;
     }
-    if (call.task() == Task.START && heldStarts.contains(call.resource())) {
+    if (isHeld(call)) {
       thread.after(HOLD_INTERVAL, () -> run(call, thread, result));
       return;
     }
@@ -68,6 +71,11 @@ final class ScriptAgents implements AutoCloseable {
     CompletableFuture<AgentResult> script = new CompletableFuture<>();
     executor.resourceAgent().start(call, script::complete);
     result.complete(script.join());
+  }
+
+  private boolean isHeld(AgentCall call) {
+    return (call.task() == Task.START && heldStarts.contains(call.resource()))
+        || (call.task() == Task.STOP && heldStops.contains(call.resource()));
   }
 
   FenceAgent fenceAgent(VirtualThread thread) {

@@ -59,7 +59,7 @@ public final class DepartureFinisher {
     Instant now = context.clock().instant();
     isBusy = true;
     thread.compute(
-        () -> findRemovals(bans, planner.plan(state, now).decision()),
+        () -> findRemovals(bans, state, planner.plan(state, now).decision()),
         removals -> remove(removals, leader),
         failure -> {
           isBusy = false;
@@ -68,9 +68,9 @@ public final class DepartureFinisher {
   }
 
   private static List<ConfigurationOverride> findRemovals(
-      List<ConfigurationOverride> bans, Decision decision) {
+      List<ConfigurationOverride> bans, ClusterState state, Decision decision) {
     return bans.stream()
-        .filter(ban -> new Departure(ban).isOver(decision))
+        .filter(ban -> new Departure(ban).isOver(state, decision))
         .map(ConfigurationOverride::exactRemoval)
         .toList();
   }
