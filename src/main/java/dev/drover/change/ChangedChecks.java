@@ -50,8 +50,11 @@ public record ChangedChecks(
     String refusal = response.text().lines().findFirst().orElse("no response");
     Optional<CheckTrial.Batch> batch = JsonResponse.read(response, CheckTrial.Batch.class);
     if (batch.isPresent()) {
-      return new ChangedChecks(
-          batch.get().trials(), null, false, Boolean.TRUE.equals(batch.get().isLate()));
+      List<CheckTrial> trials = batch.get().trials();
+      boolean isLate =
+          Boolean.TRUE.equals(batch.get().isLate())
+              || trials.stream().anyMatch(CheckTrial::wasCutShort);
+      return new ChangedChecks(trials, null, false, isLate);
     }
     boolean isAnyRunning = !new ClusterWait(store).outcome(resources).roles().isEmpty();
     return new ChangedChecks(
@@ -91,10 +94,23 @@ public record ChangedChecks(
     for (CheckTrial trial : skipped) {
       lines.add("warning: the %s was not tried: %s".formatted(trial.subject(), trial.reason()));
     }
-    if (!skipped.isEmpty()) {
-      lines.add("hint: run `drover resource check %s` later".formatted(skipped.get(0).resource()));
-    }
+    skipped.stream()
+        .filter(trial -> !trial.wasCutShort())
+        .findFirst()
+        .ifPresent(
+            trial ->
+                lines.add(
+                    "hint: run `drover resource check %s` later".formatted(trial.resource())));
     return lines;
+  }
+
+  /** Says why the checks are late. */
+  String describeDelay() {
+    return trials.stream()
+        .filter(CheckTrial::wasCutShort)
+        .findFirst()
+        .map(trial -> "the %s was cut short: %s".formatted(trial.subject(), trial.reason()))
+        .orElse("a new or changed health check has given no result");
   }
 
   /** Describes the checks that have failed, with a hint; empty if none has. */

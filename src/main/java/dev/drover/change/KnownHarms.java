@@ -58,9 +58,7 @@ public final class KnownHarms {
     if (!harms.isEmpty()) {
       return CommandResponse.rejected(describe(harms));
     }
-    return checks.isLate()
-        ? rejectUnchecked("a new or changed health check has given no result")
-        : verdict;
+    return checks.isLate() ? rejectUnchecked(checks.describeDelay()) : verdict;
   }
 
   private static String describe(List<String> harms) {

@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
     name = "check",
     description = {
       "Run the health checks of a resource once, and print their results with the responses.",
-      "They run on each node of the resource, or with `--file` on this machine. A failure has no effect on the cluster. The exit code is 1 if a check fails, or none can run."
+      "They run on each node of the resource, or with `--file` on this machine. A failure has no effect on the cluster. The exit code is 1 if a check fails, or none can run, and 75 if one is cut short after 30 s."
     },
     footer = "  drover resource check web")
 final class ResourceCheckCommand implements Callable<Integer> {
@@ -72,6 +72,10 @@ final class ResourceCheckCommand implements Callable<Integer> {
     out.flush();
     Set<CheckTrial.Result> results =
         trials.stream().map(CheckTrial::result).collect(Collectors.toSet());
+    if (!results.contains(CheckTrial.Result.FAILED)
+        && trials.stream().anyMatch(CheckTrial::wasCutShort)) {
+      return ExitCode.TIMED_OUT.number();
+    }
     return ExitCode.ofCheck(
         !results.contains(CheckTrial.Result.FAILED)
             && !results.equals(Set.of(CheckTrial.Result.SKIPPED)));

@@ -1,8 +1,10 @@
 package dev.drover.executor.check;
 
+import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.format.JsonValues;
 import dev.drover.model.config.CheckConfig;
+import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -72,10 +74,9 @@ public record CheckTrial(
       CheckConfig configured,
       @Nullable String node,
       Consumer<CheckTrial> then) {
+    boolean isShortened = configured.timeout().compareTo(MAX_TIMEOUT) > 0;
     CheckConfig check =
-        configured.timeout().compareTo(MAX_TIMEOUT) > 0
-            ? configured.with("timeout", MAX_TIMEOUT.toSeconds() + "s")
-            : configured;
+        isShortened ? configured.with("timeout", MAX_TIMEOUT.toSeconds() + "s") : configured;
     CheckSecrets secrets = CheckSecrets.read(check.settings());
     Instant start = monotonicClock.instant();
     // Under a name of its own, it does not wait for a regular run.
@@ -87,6 +88,10 @@ public record CheckTrial(
           CheckReading reading = CheckReading.of(check, end);
           if (reading.equals(CheckReading.TOO_LARGE)) {
             then.accept(skipped(resource, check.name(), node, reading.detail()));
+            return;
+          }
+          if (isShortened && reading.problem() != null && hasUsedUpItsTime(end, duration)) {
+            then.accept(cutShort(resource, check.name(), node));
             return;
           }
           then.accept(
@@ -103,6 +108,24 @@ public record CheckTrial(
                   show(end.output(), MAX_RESPONSE_LENGTH, secrets),
                   duration.toMillis()));
         });
+  }
+
+  /** A request that expires ends with an error, and not with the status of a timeout. */
+  private static boolean hasUsedUpItsTime(AgentResult end, Duration duration) {
+    return end.operationResult().status() == OperationResult.TIMEOUT
+        || duration.compareTo(MAX_TIMEOUT) >= 0;
+  }
+
+  private static CheckTrial cutShort(String resource, String check, @Nullable String node) {
+    String reason =
+        "it gave no result in the %d s that a trial may take".formatted(MAX_TIMEOUT.toSeconds());
+    return new CheckTrial(
+        resource, check, node, Result.SKIPPED, reason, "", null, "", MAX_TIMEOUT.toMillis());
+  }
+
+  /** Whether the trial was ended before the check's own timeout, so that it might have passed. */
+  public boolean wasCutShort() {
+    return result == Result.SKIPPED && durationMs >= MAX_TIMEOUT.toMillis();
   }
 
   private static Optional<String> findValue(
