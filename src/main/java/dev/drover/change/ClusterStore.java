@@ -238,6 +238,14 @@ public final class ClusterStore implements ConfigurationStore {
   }
 
   @Override
+  public List<String> describeUnknownExemptions(Set<String> mayStop)
+      throws IOException, InputException {
+    return mayStop.isEmpty()
+        ? List.of()
+        : UnknownExemptions.describe(mayStop, configurationIn(shown.text()));
+  }
+
+  @Override
   public ChangedChecks tryChangedChecks(ConfigurationText configuration)
       throws IOException, InputException {
     return ChangedChecks.tryIn(this, configuration);

@@ -62,6 +62,14 @@ public final class ConfigurationChange {
       return isSafe || outages.isRequested();
     }
 
+    boolean needsPreview() {
+      return showsEffect || isSimulation || isGuarded();
+    }
+
+    Mode withEffect() {
+      return new Mode(isSimulation, isSafe, true, outages);
+    }
+
     /** Returns the option that a rejection names. */
     String guardOption() {
       return isSafe ? "--safe" : "--no-outage";
@@ -121,6 +129,21 @@ public final class ConfigurationChange {
     /** Returns whether a signer waits that the change names, or any if it names no resource. */
     public boolean awaitsSigner(DefeatedRequest request) {
       return request.isSigning() && (subjects.isEmpty() || request.concerns(subjects));
+    }
+
+    /** Adds warnings, or hints to a failure, whose notes people do not see. */
+    private Result withRemarks(List<String> remarks) {
+      StringBuilder text = new StringBuilder(message);
+      List<String> allNotes = new ArrayList<>(notes);
+      for (String remark : remarks) {
+        if (status == Status.FAILED) {
+          text.append("\nhint: ").append(remark);
+        } else {
+          allNotes.add("warning: " + remark);
+        }
+      }
+      return new Result(
+          exitCode, status, text.toString(), effect, preview, allNotes, subjects, configuration);
     }
 
     Result with(Set<String> resources, ConfigurationText after) {
@@ -266,9 +289,10 @@ public final class ConfigurationChange {
    */
   Result carryOut(Target target, Step preview, @Nullable Step commit)
       throws IOException, InputException {
+    List<String> unknown = store.describeUnknownExemptions(mode.outages().exempt());
     for (int attempt = 1; ; attempt++) {
       try {
-        return judgeAndCommit(target, preview, commit);
+        return judgeAndCommit(target, preview, commit).withRemarks(unknown);
       } catch (OutdatedForecastException outdated) {
         if (attempt == ForecastRetry.MAX_ATTEMPTS) {
           return rejected(target, CommandResponse.rejected(String.valueOf(outdated.getMessage())));
@@ -280,7 +304,7 @@ public final class ConfigurationChange {
   private Result judgeAndCommit(Target target, Step preview, @Nullable Step commit)
       throws IOException, InputException {
     boolean needsForecast = mode.isSimulation || mode.isGuarded();
-    boolean needsPreview = mode.showsEffect || needsForecast;
+    boolean needsPreview = mode.needsPreview();
     store.setForecastScope(needsForecast ? scope : ForecastScope.BRIEF);
     CommandResponse effect = needsPreview ? preview.run() : CommandResponse.ok("");
     CommandResponse verdict = effect;

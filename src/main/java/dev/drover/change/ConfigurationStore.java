@@ -123,6 +123,12 @@ public interface ConfigurationStore extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** Describes each name of {@code --may-stop} that is no resource of the text read last. */
+  default List<String> describeUnknownExemptions(Set<String> mayStop)
+      throws IOException, InputException {
+    return List.of();
+  }
+
   /** Whether the operator has given {@code --force}. */
   default boolean isForced() {
     return false;

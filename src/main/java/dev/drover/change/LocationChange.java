@@ -8,10 +8,12 @@ import dev.drover.change.edit.ConfigurationEdit;
 import dev.drover.change.edit.LocationChanges;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.PacemakerMoves;
+import dev.drover.model.AgentId;
 import dev.drover.model.DurationFormat;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.status.ClusterState;
@@ -52,11 +54,12 @@ public record LocationChange(LocationRequest request) {
           document.addSubject(request.resource());
         };
       }
-      ConfigurationOverride location = request.toOverride(state.configuration(), assessment, now);
-      if (location.belongsToDeparture()) {
+      if (request.isDeparture()) {
+        request.checkNames(state.configuration(), assessment);
         throw new IllegalArgumentException(
             "a move without a node needs a running cluster, which ends its ban\nhint: name a node, add `--for`, or use `drover resource ban`");
       }
+      ConfigurationOverride location = request.toOverride(state.configuration(), assessment, now);
       return document -> new LocationChanges(document).moveOrBan(location);
     } catch (IllegalArgumentException invalid) {
       throw new FailedCommandException(
@@ -85,10 +88,14 @@ public record LocationChange(LocationRequest request) {
           .send(store, mode, guard);
     }
     Set<String> subjects = subjects(present);
-    ConfigurationChange change = new ConfigurationChange(store, mode);
+    Configuration configuration = present.readState().configuration();
+    // No service goes down with a device, so only a preview shows that a node loses its fencing.
+    boolean previewsOnlyToWarn = !mode.needsPreview() && restrictsFencingDevice(configuration);
+    ConfigurationChange change =
+        new ConfigurationChange(store, previewsOnlyToWarn ? mode.withEffect() : mode);
     var expiry = Stream.ofNullable(request.duration()).map(DurationFormat::format);
     Target target = new Target(present, subjects, expiry.map("expires after "::concat).toList());
-    if (!subjects.isEmpty() && isInEffect(store.overrides(), present.readState().configuration())) {
+    if (!subjects.isEmpty() && isInEffect(store.overrides(), configuration)) {
       return change.unchanged(target);
     }
     Optional<CommandResponse> rejection =
@@ -99,10 +106,23 @@ public record LocationChange(LocationRequest request) {
     Result result =
         change.carryOut(
             target,
-            () -> store.request(new ChangeLocation(request, true)),
+            () -> preview(store, previewsOnlyToWarn),
             () -> store.commit(new ChangeLocation(request, false)));
     // The leader also clears constraints of the file.
     return result.isApplied() ? result.with(subjects, store.read()) : result;
+  }
+
+  private boolean restrictsFencingDevice(Configuration configuration) {
+    return request.score() != null
+        && configuration.findResource(request.resource()).stream()
+            .flatMap(ResourceConfig::selfAndDescendants)
+            .flatMap(each -> Stream.ofNullable(each.agent()))
+            .anyMatch(AgentId::isFenceDevice);
+  }
+
+  private CommandResponse preview(ClusterStore store, boolean ignoresFailure) throws IOException {
+    CommandResponse response = store.request(new ChangeLocation(request, true));
+    return ignoresFailure && !response.succeeded() ? CommandResponse.ok("") : response;
   }
 
   /** Returns whether the same request was carried out already. If in doubt, the leader decides. */

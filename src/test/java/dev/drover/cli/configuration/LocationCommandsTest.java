@@ -76,7 +76,7 @@ class LocationCommandsTest extends FileCommandTestBase {
   @ValueSource(
       strings = {
         "move db n1 --promoted|did you mean `db-clone`?",
-        "move db-clone --promoted|`db-clone` is promoted on no node",
+        "ban db-clone --promoted|`db-clone` is promoted on no node",
         "clear db-clone n4|`n4` is not a node"
       })
   void invalidRequestChangesNothing(String example) throws Exception {
