@@ -40,10 +40,15 @@ public final class ClusterWait {
    * @param lines one for each primitive
    * @param isAsConfigured whether exactly those primitives run that should run
    * @param isCertain whether each that counts as active is known to run properly
+   * @param isAnyDisabled whether one is disabled, by itself or with what contains it
    * @param roles the highest role of any of them on each node where one is active
    */
   public record Outcome(
-      List<String> lines, boolean isAsConfigured, boolean isCertain, Map<String, Role> roles) {}
+      List<String> lines,
+      boolean isAsConfigured,
+      boolean isCertain,
+      boolean isAnyDisabled,
+      Map<String, Role> roles) {}
 
   /**
    * Waits until nothing is left to do.
@@ -229,12 +234,14 @@ public final class ClusterWait {
     Map<String, Role> roles = new HashMap<>();
     boolean isAsConfigured = true;
     boolean isCertain = true;
+    boolean isAnyDisabled = false;
     for (YamlNode.Mapping resource : primitives(status)) {
       String name = String.valueOf(YamlNodes.getText(resource, "name"));
       if (!names.contains(InstanceName.primitiveOf(name))) {
         continue;
       }
       boolean isDisabled = "stopped".equals(YamlNodes.getText(resource, "targetRole"));
+      isAnyDisabled |= isDisabled;
       if (YamlNodes.get(resource, "activeOn") instanceof YamlNode.Mapping nodes) {
         boolean isPromoted = false;
         for (String node : nodes.entries().keySet()) {
@@ -265,7 +272,7 @@ public final class ClusterWait {
         lines.add(name + " does not run: see `drover status`");
       }
     }
-    return new Outcome(lines, isAsConfigured, isCertain, roles);
+    return new Outcome(lines, isAsConfigured, isCertain, isAnyDisabled, roles);
   }
 
   /**

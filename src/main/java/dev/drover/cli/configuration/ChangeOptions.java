@@ -20,6 +20,7 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.OutageGuard;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
+import dev.drover.format.ShellCommand;
 import dev.drover.loading.DefaultScheduler;
 import dev.drover.loading.LocalAgents;
 import dev.drover.model.Role;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -72,6 +74,7 @@ public final class ChangeOptions {
   private final AgentCatalogue agents;
   private OutageLimit impliedLimit = OutageLimit.NONE;
   private boolean isWholeFile;
+  private boolean isEnabling;
 
   public ChangeOptions() {
     this(LocalAgents.inUsualFolders());
@@ -108,6 +111,16 @@ public final class ChangeOptions {
                   document.setForced(isForced);
                   edit.apply(document);
                 }));
+  }
+
+  /**
+   * Applies an edit that enables resources. A wait fails if another stop keeps one disabled.
+   *
+   * @return the exit code
+   */
+  int enable(ConfigurationEdit edit) throws IOException, InputException {
+    isEnabling = true;
+    return apply(edit);
   }
 
   /**
@@ -213,7 +226,11 @@ public final class ChangeOptions {
               clusterWait,
               change.send(store, mode(false), guard(store, isSafe)),
               timeout,
-              outcome -> outcome.isCertain() && change.isAchieved(before, outcome.roles()),
+              printer()
+                  .explaining(
+                      outcome -> outcome.isCertain() && change.isAchieved(before, outcome.roles()),
+                      "%s is not where the command wants it, or does not run properly%nhint: see `drover why %s`"
+                          .formatted(request.resource(), ShellCommand.quote(request.resource()))),
               defeated -> change.makes(defeated) && defeated.concerns(subjects));
     }
   }
@@ -225,7 +242,19 @@ public final class ChangeOptions {
 
   private int report(ClusterStore store, Result result, @Nullable Duration timeout)
       throws IOException, InputException {
-    return printer().report(store, result, isSimulation ? null : timeout);
+    ResultPrinter printer = printer();
+    if (!isEnabling || isSimulation || timeout == null) {
+      return printer.report(store, result, isSimulation ? null : timeout);
+    }
+    Predicate<ClusterWait.Outcome> areAllEnabled =
+        printer.explaining(
+            outcome -> !outcome.isAnyDisabled(),
+            "another stop keeps a resource disabled\nhint: see `drover status`");
+    return printer.waitAndPrint(
+        new ClusterWait(store),
+        result,
+        timeout,
+        areAllEnabled.and(ClusterWait.Outcome::isAsConfigured));
   }
 
   private CommandGuard guard(ClusterStore store, boolean rejects) {

@@ -154,7 +154,7 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
       footer = "  drover resource enable backup --wait=1min")
   public int enable(@Mixin ChangeOptions change, @Mixin ResourceNames names)
       throws IOException, InputException {
-    return change.apply(document -> new ResourceModeChanges(document).enable(names.get()));
+    return change.enable(document -> new ResourceModeChanges(document).enable(names.get()));
   }
 
   /** Disables resources. */

@@ -70,6 +70,18 @@ final class ResultPrinter {
     return waitAndPrint(clusterWait, result, timeout, ClusterWait.Outcome::isAsConfigured);
   }
 
+  /** Returns a test of an outcome that also prints an error if it fails. */
+  Predicate<ClusterWait.Outcome> explaining(
+      Predicate<ClusterWait.Outcome> isExpected, String error) {
+    return outcome -> {
+      boolean isMet = isExpected.test(outcome);
+      if (!isMet) {
+        Diagnostics.error(err, error);
+      }
+      return isMet;
+    };
+  }
+
   /**
    * Waits until the cluster has carried out a change, and prints where its resources run.
    *

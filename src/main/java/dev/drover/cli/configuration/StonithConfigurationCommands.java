@@ -143,7 +143,7 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
       footer = "  drover stonith enable fence-node1")
   public int enable(@Mixin ChangeOptions change, @Mixin DeviceNames names)
       throws IOException, InputException {
-    return change.apply(
+    return change.enable(
         document ->
             new ResourceModeChanges(document).enable(requireDevices(document, names.get())));
   }
