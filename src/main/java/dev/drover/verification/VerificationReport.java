@@ -162,7 +162,9 @@ public final class VerificationReport {
       if (finding.severity() == Finding.Severity.BLOCKS_CHANGE) {
         String place = positions.locate(finding).map(position -> position + ": ").orElse("");
         lines.add(
-            "%s%s [%s]%s".formatted(place, headline(finding), finding.check(), hintLine(finding)));
+            "%s%s [%s]%s"
+                .formatted(
+                    place, headline(finding), finding.check(), hintLineOfRejection(finding)));
       }
     }
     String text = String.join("\n", lines) + "\nhint: use `--force` to apply the change anyway";
@@ -185,7 +187,9 @@ public final class VerificationReport {
             : "the change adds %d dangers:".formatted(dangers.size()));
     for (Finding danger : dangers.subList(0, Math.min(MAX_DANGERS, dangers.size()))) {
       String place = positions.locate(danger).map(position -> position + ": ").orElse("");
-      lines.add("%s%s [%s]%s".formatted(place, headline(danger), danger.check(), hintLine(danger)));
+      lines.add(
+          "%s%s [%s]%s"
+              .formatted(place, headline(danger), danger.check(), hintLineOfRejection(danger)));
       lines.add(
           "hint: if you accept this, set `%s%s` to your reason, as %s"
               .formatted(Suppression.PREFIX, danger.check(), placeOfSuppression(danger)));
@@ -207,6 +211,10 @@ public final class VerificationReport {
 
   private static String hintLine(Finding finding) {
     return hint(finding).isEmpty() ? "" : "\nhint: " + hint(finding);
+  }
+
+  private static String hintLineOfRejection(Finding finding) {
+    return SettingCorrection.describe(finding).map("\nhint: "::concat).orElse(hintLine(finding));
   }
 
   private static String headline(Finding finding) {
