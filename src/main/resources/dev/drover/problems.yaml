@@ -326,7 +326,7 @@ The cluster:
     see: docs/maintenance.md
     text: |-
       The whole cluster is in maintenance. No service is recovered until you run
-      `drover property set maintenance-mode=false`.
+      `drover property unset maintenance-mode`.
   cluster-stopped:
     text: |-
       `stop-all-resources` is set. All managed services stay stopped until you

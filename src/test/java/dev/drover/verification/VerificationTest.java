@@ -226,7 +226,7 @@ class VerificationTest {
             "warning: maintenance-mode is on: no failure is noticed",
             "[maintenance-on] at "
                 + file
-                + ":2:3\nhint: run `drover property set maintenance-mode=false`",
+                + ":2:3\nhint: run `drover property unset maintenance-mode`",
             "not checked: systemd:web",
             "`drover explain ID`")
         .endsWith("The configuration is valid, with warnings.\n");

@@ -87,7 +87,7 @@ public enum RemedyKind {
       "remove an option `maintenance` with `drover resource meta`", "drover resource manage %1$s"),
   END_STANDBY("", "drover node unstandby %1$s"),
   END_NODE_MAINTENANCE("", "drover node maintenance --off %1$s"),
-  END_CLUSTER_MAINTENANCE("", "drover property set maintenance-mode=false"),
+  END_CLUSTER_MAINTENANCE("", "drover property unset maintenance-mode"),
   FINISH_MIGRATION("", "drover migrate finish"),
   GRANT_TICKET("", "drover ticket grant %1$s"),
   APPLY_POLICY("", "drover policy apply DIR"),

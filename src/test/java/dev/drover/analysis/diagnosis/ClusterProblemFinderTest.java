@@ -486,7 +486,7 @@ class ClusterProblemFinderTest {
   void clusterInMaintenance() throws InputException {
     start(CONFIGURATION + "options: {maintenance-mode: true}\n");
     assertProblems(
-        "WARNING cluster: The whole cluster is in maintenance (`maintenance-mode` is `true`): if a service fails, nothing happens. $ drover property set maintenance-mode=false");
+        "WARNING cluster: The whole cluster is in maintenance (`maintenance-mode` is `true`): if a service fails, nothing happens. $ drover property unset maintenance-mode");
   }
 
   @Test

@@ -34,7 +34,7 @@ final class Remedies {
   private static final Pattern CLEANUP = Pattern.compile("drover resource cleanup ([a-z][\\w-]*)");
   private static final Pattern END_OF_MAINTENANCE =
       Pattern.compile(
-          "drover (?:node maintenance --off (\\w+)|resource manage [\\w-]+|property set maintenance-mode=false)");
+          "drover (?:node maintenance --off (\\w+)|resource manage [\\w-]+|property unset maintenance-mode)");
 
   /** The time in which the heartbeats of a machine that was turned off are missed. */
   private static final Duration POWER_OFF_TIME = Duration.ofSeconds(5);
