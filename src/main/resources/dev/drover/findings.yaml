@@ -123,9 +123,11 @@ Fencing devices:
     see: docs/fencing.md
     text: |-
       A device such as `fence_scsi` leaves a node running, and no device in its
-      level cuts the power. An address, a signer or another service without a
-      disk can then run twice. Suppress this finding if each service that it names
-      is harmless without the storage or network that the device cuts off.
+      level cuts the power. An address or another service without a disk can then
+      run twice. A signer with a handover starts nowhere else until the node
+      returns, or you run `drover stonith confirm`. Suppress this finding if you
+      accept that wait, and each other service that it names is harmless without
+      the storage or network that the device cuts off.
   fencing-needs-host:
     severity: [danger]
     see: docs/fencing.md

@@ -455,6 +455,8 @@ class BuiltInChecksTest {
                   NO_EXPIRY,
                   "resource: {clone: node-checks, of: {primitive: p, agent: \"lsb:p\", operations: {monitor: 5s}}}")
               .butNot(NO_EXPIRY, NODE_CHECK),
+          reports("fencing-leaves-services", "off-a", "fence_apc => fence_mpath", WEB_SIGNS)
+              .butNot(WEB_SIGNS),
           reports("signer-needs-virtual-watchdog", "web", VIRTUAL, WATCHDOG, LEVELS, WEB_SIGNS)
               .butNot(VIRTUAL, WATCHDOG, LEVELS)
               .butNot(VIRTUAL, WATCHDOG, WEB_SIGNS)

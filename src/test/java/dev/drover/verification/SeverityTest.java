@@ -46,6 +46,19 @@ class SeverityTest {
   }
 
   @Test
+  void signerOnAnIsolatedNodeWaitsInsteadOfRunningTwice() throws InputException {
+    List<Finding> findings =
+        find(
+            "fence_apc => fence_mpath",
+            "promotable: true => promotable: true, x-drover-handover-margin: 5s");
+    assertThat(findings)
+        .filteredOn(finding -> finding.check().equals("fencing-leaves-services"))
+        .filteredOn(finding -> finding.problem().contains("db"))
+        .isNotEmpty()
+        .allSatisfy(finding -> assertThat(finding.consequence()).contains("stonith confirm"));
+  }
+
+  @Test
   void sameDangerOfSeveralNodesIsFolded() throws InputException {
     assertThat(
             VerificationReport.describe(
