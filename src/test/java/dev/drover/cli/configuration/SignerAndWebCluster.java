@@ -33,6 +33,13 @@ abstract class SignerAndWebCluster {
           + DEVICE
           + WEB
           + "  - {group: all, members: [{primitive: signer, agent: \"ocf:test:service\"}]}\n";
+  static final String SHOP =
+      """
+        - group: shop
+          members:
+            - {primitive: db, agent: "ocf:test:service"}
+            - {primitive: app, agent: "ocf:test:service"}
+      """;
 
   @TempDir Path folder;
   CommandCluster cluster;
