@@ -89,13 +89,16 @@ public record FileApplication(
     ConfigurationChange change = new ConfigurationChange(store, mode);
     Target target = new Target(text, Set.of(), notes, ConfigurationChange.Origin.FILE);
     Optional<CommandResponse> undoneStop = store.checkStops(text, List.of());
-    Result result =
-        undoneStop.isPresent()
-            ? change.rejected(target, undoneStop.get())
-            : change.carryOut(
-                target,
-                () -> store.request(preview),
-                isStored ? null : () -> store.apply(application));
+    Result result;
+    if (undoneStop.isPresent()) {
+      result = change.rejected(target, undoneStop.get());
+    } else {
+      result =
+          change.carryOut(
+              target,
+              () -> store.request(preview),
+              isStored ? null : () -> store.apply(application));
+    }
     Set<String> changed =
         after.resources().stream()
             .filter(resource -> !before.resources().contains(resource))

@@ -46,13 +46,18 @@ final class OperatorStops {
 
   /** Returns the stops of the new text that a later file may drop, without their values. */
   List<ConfigurationOverride> statedByFiles() {
-    List<ConfigurationOverride> earlier = StopOption.findStops(before);
-    return StopOption.findStops(after).stream()
+    List<ConfigurationOverride> earlier = stopsIn(before).toList();
+    return stopsIn(after)
         .filter(
             stop -> shown.isStatedByFile(stop) || earlier.stream().noneMatch(stop::hasSameSubject))
         .filter(stop -> named.stream().noneMatch(stop::hasSameSubject))
         .map(ConfigurationOverride::removal)
         .toList();
+  }
+
+  private static Stream<ConfigurationOverride> stopsIn(Configuration text) {
+    return Stream.concat(
+        StopOption.findStops(text).stream(), StopOption.findDefaultStops(text).stream());
   }
 
   /** Returns the removals of overrides, such as {@code maintenance=false}, that hide a new stop. */
@@ -76,7 +81,7 @@ final class OperatorStops {
     String reasons =
         Stream.concat(
                 shown.lastingStops().stream(),
-                StopOption.findStops(before).stream().filter(stop -> !shown.isStatedByFile(stop)))
+                stopsIn(before).filter(stop -> !shown.isStatedByFile(stop)))
             .filter(stop -> named.stream().noneMatch(stop::hasSameSubject))
             .flatMap(stop -> explainLoss(stop, present, next).stream())
             .distinct()
@@ -90,6 +95,11 @@ final class OperatorStops {
   private Optional<String> explainLoss(
       ConfigurationOverride stop, Configuration present, Configuration next) {
     StopOption option = StopOption.of(stop).orElseThrow();
+    if (stop.kind() == Kind.RESOURCE_OPTION && stop.target().isEmpty()) {
+      return option.covers(option.valueIn(next.resourceDefaults()), stop.value())
+          ? Optional.empty()
+          : Optional.of(explainDropOfDefault(stop));
+    }
     if (stop.kind() == Kind.RESOURCE_OPTION) {
       return present.findResource(stop.target()).stream()
           .flatMap(InheritedStops::leaves)
@@ -160,6 +170,11 @@ final class OperatorStops {
             leaf.id(),
             StopCommands.toMake(stop),
             ShellCommand.quote(leaf.id()));
+  }
+
+  private static String explainDropOfDefault(ConfigurationOverride stop) {
+    return "all resources have the default `%1$s=%2$s`, and the change would end that%nhint: run `drover resource defaults %1$s=` to end it, or state it in the file"
+        .formatted(stop.name(), stop.value());
   }
 
   private String explainDrop(ConfigurationOverride stop) {

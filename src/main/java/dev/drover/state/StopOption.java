@@ -95,6 +95,13 @@ public enum StopOption {
     return stops;
   }
 
+  /** Returns the stops in the defaults of all resources, as overrides without a target. */
+  public static List<ConfigurationOverride> findDefaultStops(Configuration configuration) {
+    List<ConfigurationOverride> stops = new ArrayList<>();
+    addStops(stops, Kind.RESOURCE_OPTION, "", configuration.resourceDefaults());
+    return stops;
+  }
+
   private static void addStops(
       List<ConfigurationOverride> stops, Kind kind, String target, List<SettingSet> sets) {
     for (StopOption option : values()) {

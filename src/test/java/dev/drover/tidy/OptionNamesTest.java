@@ -65,8 +65,8 @@ class OptionNamesTest {
           "simulator/SafetyChecks.java",
           // the turns of a pair must stay apart, whichever rules each member has
           "controller/FencingTurns.java",
-          // a restored cluster begins in maintenance
-          "change/ClusterRestoration.java",
+          // which settings are stops, and so outlast a file
+          "state/StopOption.java",
           // a migration reads and writes Pacemaker's options, and previews the end of maintenance
           "cli/migration/",
           "setup/pacemaker/",

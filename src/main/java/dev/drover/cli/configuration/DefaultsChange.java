@@ -9,9 +9,12 @@ import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SettingSet;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.StopOption;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists or changes the defaults of a cluster file. */
@@ -62,11 +65,18 @@ enum DefaultsChange {
     return YamlNodes.get(YamlNodes.asMap(document.section(SECTION)), key);
   }
 
-  private void replace(ClusterDocument document, @Nullable YamlNode settings) {
+  private void replace(ClusterDocument document, @Nullable YamlNode settings)
+      throws InputException {
+    List<ConfigurationOverride> before = StopOption.findDefaultStops(document.configuration());
     document.setSection(
         SECTION,
         ClusterDocument.withUnlessEmpty(
             YamlNodes.asMap(document.section(SECTION)), key, settings, KEYS));
+    List<ConfigurationOverride> after = StopOption.findDefaultStops(document.configuration());
+    // Only a command that names such a stop may end it, unless a file has made it.
+    Stream.concat(before.stream(), after.stream())
+        .filter(stop -> before.contains(stop) != after.contains(stop))
+        .forEach(stop -> document.replaceOverride(stop.kind(), stop.target(), stop.name()));
   }
 
   private void changeSets(ClusterDocument document, List<String> words) throws InputException {

@@ -17,15 +17,16 @@ public final class DefaultOrderActions {
   /** Returns the orders of a configuration, in which each such start is stated. */
   public static List<OrderConstraint> resolve(Configuration configuration) {
     FileDefaults defaults = configuration.fileDefaults();
-    return defaults == null || defaults.keepsOrders()
-        ? configuration.orders()
-        : configuration.orders().stream()
-            .map(
-                order ->
-                    dependsOnFormat(order, configuration)
-                        ? order.withThenAction(Task.START.text())
-                        : order)
-            .toList();
+    if (defaults == null || defaults.keepsOrders()) {
+      return configuration.orders();
+    }
+    return configuration.orders().stream()
+        .map(
+            order ->
+                dependsOnFormat(order, configuration)
+                    ? order.withThenAction(Task.START.text())
+                    : order)
+        .toList();
   }
 
   /** Returns the orders of a configuration so that a cluster file and a CIB read them alike. */

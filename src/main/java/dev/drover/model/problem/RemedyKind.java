@@ -44,7 +44,7 @@ public enum RemedyKind {
       "correct x-drover-validator-address, or the client's key file before a restart",
       "drover resource restart %1$s"),
   RESTART_OR_DISABLE_MONITOR(
-      "if it is meant to exit, give it `monitor: {interval: 10s, enabled: false}`; otherwise repair and restart it",
+      "if it should exit, give it `monitor: {interval: 10s, enabled: false}`; otherwise repair and restart it",
       "drover resource restart %1$s"),
   FIND_FOREIGN_START(
       "find out what started it and prevent that, and then clean it up",

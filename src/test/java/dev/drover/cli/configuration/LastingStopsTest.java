@@ -90,6 +90,19 @@ class LastingStopsTest extends SignerAndWebCluster {
     assertThat(nodesOf("signer")).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"target-role, Stopped", "is-managed, false", "maintenance, true"})
+  void fileMustNotDropAStopThatACommandHasMadeTheDefault(String option, String value)
+      throws IOException {
+    expect(0, "resource defaults %s=%s".formatted(option, value));
+
+    expect(1, apply(FILE) + " --force", "drover resource defaults " + option + "=");
+
+    expect(0, "resource defaults " + option + "=");
+    expect(0, apply(FILE.replace("stickiness: 1", "stickiness: 1, " + option + ": " + value)));
+    expect(0, apply(FILE));
+  }
+
   @Test
   void fileMayDropTheStopOfAFile() throws IOException {
     expect(0, apply(STOPPED));
