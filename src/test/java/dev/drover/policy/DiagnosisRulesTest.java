@@ -48,7 +48,7 @@ class DiagnosisRulesTest {
             mode("maintenance"),
             web("unmanaged")),
         finds("", cluster("maintenance conflict")),
-        finds("cluster-stopped SET_CLUSTER_OPTION", cluster("stopsAll"), web("wanted"), STOP),
+        finds("cluster-stopped UNSET_CLUSTER_OPTION", cluster("stopsAll"), web("wanted"), STOP),
         finds("", cluster("noQuorum"), web("wanted"), STOP),
         finds("", node(""), web("wanted active")),
         finds("node-standby END_STANDBY", mode("standby"), node("standbyOnFail")),

@@ -85,6 +85,9 @@ public enum RemedyKind {
   ENABLE_RESOURCE("", "drover resource enable %1$s"),
   MANAGE_RESOURCE(
       "remove an option `maintenance` with `drover resource meta`", "drover resource manage %1$s"),
+  END_RESOURCE_MAINTENANCE(
+      "unless `drover resource defaults` sets that", "drover resource meta %1$s maintenance="),
+  END_UNMANAGED_MODE("unless `drover resource defaults` sets that", "drover resource manage %1$s"),
   END_STANDBY("", "drover node unstandby %1$s"),
   END_NODE_MAINTENANCE("", "drover node maintenance --off %1$s"),
   END_CLUSTER_MAINTENANCE("", "drover property unset maintenance-mode"),
@@ -103,6 +106,7 @@ public enum RemedyKind {
 
   // Findings of `verify` that several checks share
   ADD_FENCING("add a fencing device for each node, and enable fencing", ""),
+  CUT_POWER("use a device that cuts the power, instead of this one or in the same level", ""),
   ADD_REACH(
       "add `reach: [ADDRESS]` with the address of a router to site.yaml on both members, and restart one daemon after the other",
       ""),
