@@ -175,7 +175,7 @@ class GuardedChangesTest {
 
   @Test
   void changeIsJudgedAgainIfTheBackupReachesItsThreshold() throws Exception {
-    expect(0, "resource meta web migration-threshold=3");
+    expect(0, "resource meta web migration-threshold=3 x-drover-retry-after=0");
     String setFailures = "attribute set --transient b fail-count-web#monitor_10000 ";
     expect(0, setFailures + 1);
     Result result = standbyInterruptedBy(() -> expect(0, setFailures + 3));

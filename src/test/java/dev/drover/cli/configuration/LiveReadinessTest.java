@@ -107,7 +107,8 @@ class LiveReadinessTest {
           SiteFileWriter.write(cluster.site("ann", PeerRole.OPERATOR)));
       cluster
           .start("a", "b", "c")
-          .applyConfiguration(CONFIGURATION.replace(", operations: {monitor: 10s}", ""));
+          .applyConfiguration(
+              CONFIGURATION.replace("monitor: 10s", "monitor: {interval: 10s, enabled: false}"));
       cluster.waitUntil(
           "the risk is an event", () -> cluster.isLogged("no monitor notices that web has died"));
 
