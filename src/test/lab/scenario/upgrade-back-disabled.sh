@@ -38,7 +38,9 @@ require_stopped() {
 }
 
 prepare() {
-  upgrade $(others "$active") "$active"
+  local idle_nodes
+  mapfile -t idle_nodes < <(others "$active")
+  upgrade "${idle_nodes[@]}" "$active"
   add_signer
   within 60 signs_once || complain "the signer does not start"
   change resource disable signer --wait=1min
