@@ -90,6 +90,21 @@ public final class NewClusterNodes {
     return List.copyOf(nodes.values());
   }
 
+  /** Whether the voters are two members, which are not both on the loopback address. */
+  public boolean isPairOfMachines() {
+    return namesOf(PeerRole.MEMBER).size() == 2
+        && namesOf(PeerRole.WITNESS).isEmpty()
+        && nodes.values().stream()
+            .filter(node -> node.role() == PeerRole.MEMBER)
+            .flatMap(node -> node.addresses().stream())
+            .anyMatch(address -> !address.isLoopback());
+  }
+
+  /** Whether a host is that of a node. */
+  public boolean hasHost(String host) {
+    return nodes.values().stream().anyMatch(node -> node.hosts().contains(host));
+  }
+
   /**
    * Adds a node.
    *

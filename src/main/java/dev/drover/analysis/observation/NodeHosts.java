@@ -18,8 +18,8 @@ public record NodeHosts(Map<String, String> hostsByNode) {
     Map<String, String> hosts = new HashMap<>();
     for (SiteConfiguration.Member member : site.members()) {
       member.addresses().stream()
+          .filter(address -> !address.isLoopback())
           .map(Address::host)
-          .filter(host -> !host.matches("127\\..*|::1|localhost"))
           .findFirst()
           .ifPresent(host -> hosts.put(member.name(), host));
     }

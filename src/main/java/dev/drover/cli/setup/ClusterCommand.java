@@ -98,12 +98,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
         description = "A worker node, which runs resources and has no vote.")
     private List<String> workers = List.of();
 
-    @Option(
-        names = "--reach",
-        paramLabel = "HOST[:PORT]",
-        description =
-            "An address in the network of the services, such as that of a router. Only for two members without a witness: one fences the other only if one of these addresses answers. Repeat the option for each address.")
-    private List<String> networkChecks = List.of();
+    @Mixin private ReachOptions reach = new ReachOptions();
 
     @Option(
         names = "--replication-port",
@@ -165,7 +160,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
         members.forEach(text -> clusterNodes.add(text, PeerRole.MEMBER));
         witnesses.forEach(text -> clusterNodes.add(text, PeerRole.WITNESS));
         workers.forEach(text -> clusterNodes.add(text, PeerRole.WORKER));
-        networkChecks.forEach(clusterNodes::addNetworkCheck);
+        reach.addTo(clusterNodes);
         clusterNodes.setNodeTimeout(readNodeTimeout());
       } catch (IllegalArgumentException invalid) {
         throw new UsageException(invalid);
@@ -184,16 +179,12 @@ public final class ClusterCommand extends CommandWithSubcommands {
         print("%s has this cluster already.%n".formatted(folder.path()));
         return ExitCode.OK.number();
       }
+      reach.requireChoice(clusterNodes);
       if (isInstalled) {
         install(clusterNodes, folder);
       } else {
         folder.create(clusterNodes, dataFolder, days.get());
         print(describe(clusterNodes, folder, days.get()));
-      }
-      if (members.size() == 2 && witnesses.isEmpty() && networkChecks.isEmpty()) {
-        Diagnostics.warning(
-            spec.commandLine().getErr(),
-            "this pair has no `--reach`, so a member cannot tell that its own network has failed, and may fence the healthy one\nhint: add `reach: [ROUTER]` to the site.yaml of both members, and restart any running daemon; see docs/two-members.md");
       }
       return ExitCode.OK.number();
     }

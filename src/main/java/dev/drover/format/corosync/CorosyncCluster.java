@@ -247,6 +247,8 @@ public record CorosyncCluster(
     }
     if (!witnessHost.isEmpty()) {
       words.addAll(List.of("--witness", WITNESS + "=" + witnessHost));
+    } else if (nodes.stream().filter(node -> node.votes > 0).count() == 2) {
+      words.addAll(List.of("--reach", "ROUTER"));
     }
     if (token.toMillis() > 1000) {
       words.addAll(List.of("--node-timeout", DurationFormat.format(token)));

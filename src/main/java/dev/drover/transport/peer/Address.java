@@ -86,6 +86,11 @@ public record Address(String host, int port) {
     }
   }
 
+  /** Whether the host is, without asking a resolver, the machine that uses it. */
+  public boolean isLoopback() {
+    return host.matches("127\\..*|::1|localhost");
+  }
+
   /** Returns the host as it is written before a port, with an IPv6 address in brackets. */
   public String bracketedHost() {
     return host.contains(":") ? "[" + host + "]" : host;

@@ -281,19 +281,6 @@ class StarterCommandTest {
     assertThat(folder.toFile().list()).containsExactly("secrets");
   }
 
-  @ParameterizedTest
-  @CsvSource({"'', true", "--reach 192.0.2.254, false", "--witness c=192.0.2.3, false"})
-  void clusterInitWarnsOfAPairWithoutReach(String option, boolean warns) {
-    String output =
-        CommandResult.run(
-                "cluster init --cluster c --member a=192.0.2.1 --member b=192.0.2.2 " + option,
-                "--output-dir",
-                folder.resolve("c"))
-            .expect(0);
-
-    assertThat(output.contains("warning: this pair has no `--reach`")).as(output).isEqualTo(warns);
-  }
-
   private CommandResult init(String arguments) {
     return CommandResult.run(
         "config init " + arguments,
