@@ -286,7 +286,7 @@ public final class ClusterStore implements ConfigurationStore {
       return CommandResponse.ok(APPLIED + shown.index());
     }
     List<ConfigurationOverride> stated =
-        compareStops(configuration, overrideChanges).statedByFiles();
+        compareStops(configuration, overrideChanges).statedAfterEdit();
     CommandResponse response =
         apply(new ApplyConfiguration(toFile(configuration), shown.index(), removals, stated));
     if (response.succeeded()) {

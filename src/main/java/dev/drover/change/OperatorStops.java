@@ -55,6 +55,15 @@ final class OperatorStops {
         .toList();
   }
 
+  /** Does the same for an edit. It makes its stops overrides, but cannot for the defaults. */
+  List<ConfigurationOverride> statedAfterEdit() {
+    List<ConfigurationOverride> defaults = StopOption.findDefaultStops(after);
+    return statedByFiles().stream()
+        .filter(
+            stop -> shown.isStatedByFile(stop) || defaults.stream().noneMatch(stop::hasSameSubject))
+        .toList();
+  }
+
   private static Stream<ConfigurationOverride> stopsIn(Configuration text) {
     return Stream.concat(
         StopOption.findStops(text).stream(), StopOption.findDefaultStops(text).stream());

@@ -61,7 +61,7 @@ class LiveCommandTreeTest {
 
   /** The commands that end the stops which outlast a restore. */
   private static final Map<String, String> OPPOSITES =
-      Map.of("disable", "enable", "unmanage", "manage");
+      Map.of("disable", "enable", "unmanage", "manage", "maintenance", "unmaintenance");
 
   /** The index in the example of {@code config restore}. */
   private static final String EXAMPLE_INDEX = "1250";

@@ -14,7 +14,6 @@ import dev.drover.state.StopOption;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists or changes the defaults of a cluster file. */
@@ -74,8 +73,8 @@ enum DefaultsChange {
             YamlNodes.asMap(document.section(SECTION)), key, settings, KEYS));
     List<ConfigurationOverride> after = StopOption.findDefaultStops(document.configuration());
     // Only a command that names such a stop may end it, unless a file has made it.
-    Stream.concat(before.stream(), after.stream())
-        .filter(stop -> before.contains(stop) != after.contains(stop))
+    before.stream()
+        .filter(stop -> !after.contains(stop))
         .forEach(stop -> document.replaceOverride(stop.kind(), stop.target(), stop.name()));
   }
 

@@ -94,7 +94,7 @@ class LastingStopsTest extends SignerAndWebCluster {
   @CsvSource({"target-role, Stopped", "is-managed, false", "maintenance, true"})
   void fileMustNotDropAStopThatACommandHasMadeTheDefault(String option, String value)
       throws IOException {
-    expect(0, "resource defaults %s=%s".formatted(option, value));
+    expect(0, "resource defaults %s=%s --force".formatted(option, value));
 
     expect(1, apply(FILE) + " --force", "drover resource defaults " + option + "=");
 

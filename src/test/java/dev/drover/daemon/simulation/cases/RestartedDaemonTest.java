@@ -72,7 +72,12 @@ class RestartedDaemonTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"enabled: false", "role: Stopped", "start-delay: 1h"})
+  @ValueSource(
+      strings = {
+        "enabled: false",
+        "role: Stopped}, {operation: monitor, interval: 11s, enabled: false",
+        "start-delay: 1h"
+      })
   void serviceIsProbedIfNoMonitorChecksItAtOnce(String option) {
     try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(1, 0))) {
       cluster.boot("n1");
