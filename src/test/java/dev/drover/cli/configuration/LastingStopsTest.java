@@ -99,7 +99,8 @@ class LastingStopsTest extends SignerAndWebCluster {
     expect(1, apply(FILE) + " --force", "drover resource defaults " + option + "=");
 
     expect(0, "resource defaults " + option + "=");
-    expect(0, apply(FILE.replace("stickiness: 1", "stickiness: 1, " + option + ": " + value)));
+    String stated = FILE.replace("stickiness: 1", "stickiness: 1, " + option + ": " + value);
+    expect(0, apply(stated) + " --force");
     expect(0, apply(FILE));
   }
 

@@ -310,10 +310,10 @@ class MigrateCommandTest {
     String nodes = NODE_A + "node {;ring0_addr: b;}";
     String device = "device {;net {;host: q;};}";
     assertThat(prepare(fenced, nodes, device, "--dry-run --witness w=other"))
-        .contains("install Drover on other", "add `-f shop/cluster.yaml`")
+        .contains("install Drover on other")
         .doesNotContain("[fencing-race]");
     assertThat(prepare(fenced, nodes, device, "--dry-run --witness none"))
-        .contains("no witness replaces it", "[fencing-race]")
+        .contains("no witness replaces it", "[fencing-race]", "add `-f shop/cluster.yaml`")
         .doesNotContain("install Drover");
     assertThat(prepare(PAIR, "", "", "--dry-run --address a=10.1.1.1"))
         .contains("the name of b is its address")

@@ -121,13 +121,15 @@ class CommandSocketTest {
 
   @Test
   void rememberedRouteOfStatusEndsWithItsOperator(@TempDir Path own) throws Exception {
-    cluster.addOperator("rob", OperatorRole.READ);
+    // Only the route of a node's operator is remembered, because that certificate does not expire.
+    String operator = "operator-a";
+    cluster.addOperator(operator, OperatorRole.READ);
     Path site =
         Files.writeString(
             own.resolve("site.yaml"), SiteFileWriter.write(cluster.site("a", PeerRole.MEMBER)));
     Files.writeString(
         Files.createDirectory(own.resolve("operator")).resolve("site.yaml"),
-        SiteFileWriter.write(cluster.site("rob", PeerRole.OPERATOR)));
+        SiteFileWriter.write(cluster.site(operator, PeerRole.OPERATOR)));
     Path administrator =
         Files.writeString(
             own.resolve("ann.yaml"), SiteFileWriter.write(cluster.site("ann", PeerRole.OPERATOR)));
@@ -140,10 +142,11 @@ class CommandSocketTest {
     assertThat(own.resolve("drover.route")).exists();
 
     assertEquals(
-        0, Drover.run(out, out, "cluster", "operator", "remove", "rob", "--site=" + administrator));
+        0,
+        Drover.run(out, out, "cluster", "operator", "remove", operator, "--site=" + administrator));
 
     assertEquals(1, client.run(out, out));
-    assertThat(output.toString()).contains("error: the operator `rob` was removed");
+    assertThat(output.toString()).contains("error: the operator `operator-a` was removed");
   }
 
   @Test
