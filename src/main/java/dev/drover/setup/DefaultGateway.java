@@ -1,7 +1,7 @@
 package dev.drover.setup;
 
-import io.netty.util.NetUtil;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -25,18 +25,21 @@ public final class DefaultGateway {
     if (!Files.isReadable(routes)) {
       return Optional.empty();
     }
-    return Files.readAllLines(routes).stream()
-        .map(line -> line.split("\\s+", -1))
-        .filter(route -> route.length > MASK && route[MASK].equals(ANY))
-        .filter(route -> !route[GATEWAY].equals(ANY))
-        .min(Comparator.comparingLong(route -> Long.parseLong(route[METRIC])))
-        .map(route -> toAddress(route[GATEWAY]));
+    Optional<String[]> preferred =
+        Files.readAllLines(routes).stream()
+            .map(line -> line.split("\\s+", -1))
+            .filter(route -> route.length > MASK && route[MASK].equals(ANY))
+            .filter(route -> !route[GATEWAY].equals(ANY))
+            .min(Comparator.comparingLong(route -> Long.parseLong(route[METRIC])));
+    return preferred.isEmpty()
+        ? Optional.empty()
+        : Optional.of(toAddress(preferred.get()[GATEWAY]));
   }
 
   /** The kernel prints the four bytes as one number of this machine. */
-  private static String toAddress(String hexadecimal) {
+  private static String toAddress(String hexadecimal) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.nativeOrder());
-    return NetUtil.bytesToIpAddress(
-        bytes.putInt(Integer.parseUnsignedInt(hexadecimal, 16)).array());
+    bytes.putInt(Integer.parseUnsignedInt(hexadecimal, 16));
+    return InetAddress.getByAddress(bytes.array()).getHostAddress();
   }
 }
