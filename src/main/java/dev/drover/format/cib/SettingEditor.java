@@ -44,8 +44,8 @@ final class SettingEditor {
       return;
     }
     boolean hasNamedSet = after.stream().anyMatch(set -> PcsIds.isNamedSet(owner, set));
-    if (isOnePlainSet(before)
-        && isOnePlainSet(after)
+    if (standForAllSets(before)
+        && standForAllSets(after)
         && !hasNamedSet
         && !isDefaultsRemoval(after)) {
       changeValues(unconditionalSets(), valuesOf(before), valuesOf(after));
@@ -74,8 +74,13 @@ final class SettingEditor {
     return after.isEmpty() && owner.is("rsc_defaults", "op_defaults");
   }
 
-  private static boolean isOnePlainSet(List<XmlElement> sets) {
-    return sets.size() <= 1
+  /**
+   * Returns whether sets only hold the combined values of the CIB's sets, whatever their ids. A
+   * primitive with checks has two such sets, because a cluster file shows its checks apart.
+   */
+  private boolean standForAllSets(List<XmlElement> sets) {
+    boolean mayHaveChecks = kind == SettingKind.META && owner.is("primitive", "template");
+    return (sets.size() <= 1 || mayHaveChecks)
         && sets.stream().allMatch(set -> set.child("rule").isEmpty() && set.get("score") == null);
   }
 
