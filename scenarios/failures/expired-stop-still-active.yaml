@@ -7,7 +7,10 @@ cluster:
   options: {fencing-enabled: false, enable-startup-probes: false}
   nodes: [a, b]
   resources:
-    - {primitive: web, agent: "ocf:pacemaker:Dummy", options: {failure-timeout: 2min}}
+    - primitive: web
+      agent: "ocf:pacemaker:Dummy"
+      options: {failure-timeout: 2min}
+      operations: {monitor: {interval: 10s, enabled: false}}
 always:
   - never-active-twice: web
 steps:
