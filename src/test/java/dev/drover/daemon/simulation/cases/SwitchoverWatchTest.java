@@ -643,6 +643,10 @@ class SwitchoverWatchTest {
             "text",
             Files.readString(Path.of(shipped.path))
                 .replace("[node1, node2]", "[node1, node2, node3]")
+                // The address prefers node3 only while it runs nowhere.
+                .replace(
+                    "\nresources:\n",
+                    "\ndefaults: {resource: {resource-stickiness: 100}}\nresources:\n")
                 .replace(
                     "\nconstraints:\n",
                     "\nconstraints:\n  - {locate: address, on: node3, score: 50}\n")));
