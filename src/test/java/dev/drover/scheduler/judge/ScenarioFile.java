@@ -29,8 +29,11 @@ final class ScenarioFile {
     lines.add(
         "  options: {placement-strategy: %s, symmetric-cluster: %s}"
             .formatted(Cluster.lowerCase(cluster.strategy), !cluster.isOptIn));
+    // The judge has no clock: its failures last, as in the CIB of the same cluster. A retry would
+    // clear them at a time that depends on how long the steps take.
     lines.add(
-        "  defaults: {resource: {migration-threshold: %d}}".formatted(cluster.failureThreshold));
+        "  defaults: {resource: {migration-threshold: %d, x-drover-retry-after: 0}}"
+            .formatted(cluster.failureThreshold));
     lines.add("  nodes:");
     cluster.nodes.forEach(node -> lines.add("    %s: %s".formatted(node, node(cluster, node))));
     lines.add("  resources:");
