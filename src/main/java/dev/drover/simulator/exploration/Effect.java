@@ -67,7 +67,7 @@ public record Effect(
     MOVES,
     /** The service runs on both members of a pair, as its mark permits. */
     RUNS_TWICE,
-    /** The service runs, but a health check still fails there. */
+    /** The service runs, but its check, or that of an instance that it needs, still fails there. */
     KEEPS_FAILING,
     /** The service has failed, and the cluster may not recover it. */
     BLOCKED,

@@ -140,10 +140,15 @@ public final class EffectFinder {
               .formatted(halfStopped.get());
       return new Effect(service.id(), Kind.BLOCKED, to, Duration.ZERO, reason, null);
     }
-    List<ActiveCheck> sick =
-        end.sickChecks().stream().filter(check -> primitives.contains(check.service())).toList();
-    if (sick.stream().map(ActiveCheck::node).toList().containsAll(to)) {
-      return keepsFailing(sick.get(0), to);
+    Optional<ActiveCheck> sick = findSickCheck(primitives, to).or(() -> findSickInstance(to));
+    if (sick.isPresent()) {
+      return keepsFailing(sick.get(), to);
+    }
+    if (endsWithoutInstance()) {
+      return staysDown(
+          findUnnoticedDeath()
+              .map(UnnoticedDeath::sentence)
+              .orElse("an instance that it must run with does not serve"));
     }
     List<OutagePeriod> outages = findEndedOutages();
     if (!outages.isEmpty() && hasOnlyLackedInstance()) {
@@ -167,9 +172,36 @@ public final class EffectFinder {
     return new Effect(service.id(), kind, to, Duration.ZERO, reason, null);
   }
 
-  private boolean hasOnlyLackedInstance() {
+  /** Returns a check that still fails, if each of the nodes has one among these primitives. */
+  private Optional<ActiveCheck> findSickCheck(List<String> checked, List<String> nodes) {
+    List<ActiveCheck> sick =
+        end.sickChecks().stream().filter(check -> checked.contains(check.service())).toList();
+    return sick.stream().map(ActiveCheck::node).toList().containsAll(nodes)
+        ? sick.stream().findFirst()
+        : Optional.empty();
+  }
+
+  /** Returns the check of a needed instance that makes the service useless on all these nodes. */
+  Optional<ActiveCheck> findSickInstance(List<String> nodes) {
+    return findSickCheck(neededInstances(), nodes);
+  }
+
+  private List<String> neededInstances() {
     return primitives.stream()
-            .anyMatch(each -> !NeededInstances.of(each, last.configuration()).isEmpty())
+        .flatMap(each -> NeededInstances.of(each, last.configuration()).stream())
+        .distinct()
+        .toList();
+  }
+
+  private boolean endsWithoutInstance() {
+    return !neededInstances().isEmpty()
+        && primitives.stream()
+            .map(each -> new Availability(each, allSteps).state())
+            .anyMatch(Availability.State.WITHOUT_INSTANCE::equals);
+  }
+
+  private boolean hasOnlyLackedInstance() {
+    return !neededInstances().isEmpty()
         && steps.stream()
             .flatMap(step -> step.stateChanges().stream())
             .allMatch(
@@ -271,8 +303,12 @@ public final class EffectFinder {
   }
 
   Optional<UnnoticedDeath> findUnnoticedDeath() {
+    List<String> lacking = endsWithoutInstance() ? neededInstances() : List.of();
     for (PartitionView view : last.views()) {
-      for (ResourceAssessment part : assessedParts(view).filter(each -> !each.failed()).toList()) {
+      Stream<ResourceAssessment> parts =
+          Stream.concat(
+              assessedParts(view), lacking.stream().flatMap(view.assessment()::resourcesNamed));
+      for (ResourceAssessment part : parts.filter(each -> !each.failed()).toList()) {
         var running = SimulatedMachines.rolesByMachine(last.servicesAfter(), part.baseName());
         for (String node : part.activeOn()) {
           if (view.members().contains(node) && !running.containsKey(node)) {

@@ -144,7 +144,10 @@ final class LastingOutageCause {
 
   private String findRemedy() {
     if (effect.kind() == Effect.Kind.KEEPS_FAILING) {
-      return "give it a `migration-threshold`, and another node on which it may run";
+      return finder
+          .findSickInstance(effect.nodes())
+          .map(check -> "give %s a `migration-threshold`".formatted(check.service()))
+          .orElse("give it a `migration-threshold`, and another node on which it may run");
     }
     if (hasIsolatedSigner()) {
       return "add a fencing device that cuts the power; without one, turn the node off, and run `drover stonith confirm`";

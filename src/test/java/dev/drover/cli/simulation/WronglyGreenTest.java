@@ -104,6 +104,30 @@ class WronglyGreenTest {
   }
 
   @Test
+  void addressStaysDownIfNobodyNoticesTheDeathOfItsProxy() throws IOException {
+    String unmonitored = proxyWith("operations: {monitor: {interval: 10s, enabled: false}}");
+
+    assertThat(explore("", unmonitored).expect(1))
+        .contains("STAYS DOWN: address", "no monitor notices that proxy has died")
+        .contains("give proxy a monitor");
+  }
+
+  @Test
+  void addressKeepsFailingWithTheCheckOfItsProxy() throws IOException {
+    String check = "checks: {up: {tcp: \"127.0.0.1:80\", startup: 10s}}";
+
+    assertThat(explore("", proxyWith(check)).expect(0))
+        .contains("Stays down, unavoidably: proxies, address");
+    assertThat(
+            explore("", proxyWith(check + ", options: {migration-threshold: INFINITY}")).expect(1))
+        .contains("STAYS DOWN: address", "give proxy a `migration-threshold`");
+  }
+
+  private static String proxyWith(String settings) {
+    return PROXY.replace("haproxy\"", "haproxy\", " + settings);
+  }
+
+  @Test
   void fenceOfStorageLeavesAServiceWithoutADiskRunning() throws IOException {
     String scenario =
         """
