@@ -74,7 +74,8 @@ final class EthereumStarterCommand extends StarterCommand {
                 OptionValues.localUrl("--beacon-port", beaconPort, "/eth/v1/beacon/headers/head"))
             .put("check-url", OptionValues.localUrl("--metrics-port", metricsPort, "/metrics"))
             .put("genesis-time", String.valueOf(genesisTime));
-    // The handover adds seven minutes to each move.
+    // The handover adds seven minutes to each move. A beacon node whose check keeps failing first
+    // gets one restart with its startup time of ten minutes, in which the validator is of no use.
     return new Starter(
         "ethereum",
         "validator",
@@ -88,6 +89,6 @@ final class EthereumStarterCommand extends StarterCommand {
                 + manual("ethereum.md"),
             "Stop every other client that has the keys.",
             ServiceUnit.describeHandingOver(units)),
-        "17min");
+        "18min");
   }
 }
