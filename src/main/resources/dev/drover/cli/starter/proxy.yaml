@@ -18,7 +18,8 @@ options:
 resources:
   - clone: proxies
     # After its third failure, a proxy pauses for ten minutes, unless it then runs nowhere.
-    options: {failure-timeout: 10min}
+    # With the default threshold, it would be retried after 10 s.
+    options: {migration-threshold: 3, failure-timeout: 10min}
     of:
       primitive: ${unit}
       agent: ${agent}
