@@ -19,8 +19,6 @@ defaults:
     x-drover-retry-after: 0
     # Resources do not move back when a node returns.
     resource-stickiness: 100
-    # A resource restarts on its node twice. The third failure moves its group.
-    migration-threshold: 3
   operation: {timeout: 20s}
 
 nodes: [pcmk1, pcmk2]
