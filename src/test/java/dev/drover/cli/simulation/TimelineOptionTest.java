@@ -149,7 +149,7 @@ class TimelineOptionTest {
   @Test
   void addsOutagesWithoutTheTimeBetweenThem() {
     assertThat(onTerminal(PAIR + "peerservice-past-its-threshold.yaml"))
-        .contains("Downtime: VIP1 11 s, peerservice 17 s,", "migration-threshold=3");
+        .contains("Downtime: VIP1 11 s, peerservice 17 s,", "it failed 3 times on pcmk1");
   }
 
   @Test
