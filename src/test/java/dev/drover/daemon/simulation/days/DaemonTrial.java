@@ -12,6 +12,7 @@ import dev.drover.daemon.simulation.SimulatedServices.State;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.simulator.NeededInstances;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.exploration.Fault;
 import dev.drover.simulator.scenario.ChainEvent;
@@ -63,6 +64,9 @@ final class DaemonTrial implements AutoCloseable {
   /** The primitives of each service. */
   private final Map<String, List<String>> services = new LinkedHashMap<>();
 
+  /** The cloned primitives without which each service is of no use to a client on its node. */
+  private final Map<String, List<String>> neededInstances = new HashMap<>();
+
   private final Map<String, List<State>> lastStates = new HashMap<>();
   private final Set<String> disturbed = new TreeSet<>();
   private final Set<String> nodesWithoutBlocks = new TreeSet<>();
@@ -80,6 +84,13 @@ final class DaemonTrial implements AutoCloseable {
     nodes = file.nodeNames().stream().map(cluster::machine).toList();
     serviceNames.forEach(
         name -> services.put(name, ServiceNames.primitivesOf(file.configuration(), name).toList()));
+    services.forEach((name, primitives) -> neededInstances.put(name, findNeeded(primitives)));
+  }
+
+  private List<String> findNeeded(List<String> primitives) {
+    return primitives.stream()
+        .flatMap(primitive -> NeededInstances.of(primitive, file.configuration()).stream())
+        .toList();
   }
 
   /**
@@ -105,7 +116,15 @@ final class DaemonTrial implements AutoCloseable {
         downtime.plus(REACTION_TIME).plus(failsCheck ? timeForChecks() : Duration.ZERO));
     assertTrue(cluster.time.runUntil(this::isQuiet, LIMIT), "the daemons do not come to rest");
     Map<String, Set<String>> servingNodes = new TreeMap<>();
-    services.forEach((service, primitives) -> servingNodes.put(service, servingNodes(primitives)));
+    services.forEach(
+        (service, primitives) -> {
+          Set<String> useful = usefulNodes(service, primitives);
+          servingNodes.put(service, useful);
+          // A service that is left without its instance is affected, even if it never stopped.
+          if (useful.isEmpty() && !servingNodes(primitives).isEmpty()) {
+            disturbed.add(service);
+          }
+        });
     servingNodes.values().forEach(names -> names.removeAll(nodesWithoutNetwork));
     return new FaultOutcome(
         servingNodes, disturbed, new TreeSet<>(cluster.powerSwitch.fencedNodes));
@@ -120,7 +139,7 @@ final class DaemonTrial implements AutoCloseable {
     services.forEach(
         (service, primitives) -> {
           boolean isServed =
-              servingNodes(primitives).stream()
+              usefulNodes(service, primitives).stream()
                   .anyMatch(
                       node ->
                           !nodesWithoutNetwork.contains(node)
@@ -203,6 +222,12 @@ final class DaemonTrial implements AutoCloseable {
       return false;
     }
     return checksOf(primitive).anyMatch(check -> check.startup().toMillis() < QUIET_MILLIS);
+  }
+
+  private Set<String> usefulNodes(String service, List<String> primitives) {
+    Set<String> names = servingNodes(primitives);
+    names.retainAll(servingNodes(neededInstances.getOrDefault(service, List.of())));
+    return names;
   }
 
   private Set<String> servingNodes(List<String> primitives) {

@@ -18,6 +18,7 @@ import dev.drover.simulator.exploration.DecisionCache;
 import dev.drover.simulator.exploration.Exploration;
 import dev.drover.simulator.exploration.Explorer;
 import dev.drover.simulator.exploration.Fault;
+import dev.drover.simulator.exploration.OutageSummary;
 import dev.drover.simulator.exploration.StartingPoint;
 import dev.drover.simulator.reader.ScenarioReader;
 import java.io.IOException;
@@ -99,16 +100,38 @@ class ExploreMatchesDaemonsTest {
   void eachRowAgreesWithTheDaemons(ShippedCluster cluster, Topology topology)
       throws InputException {
     Exploration exploration = assertAgreement(cluster.file(), topology, prefix(cluster, topology));
+    assertThat(exploration.findings()).isEmpty();
+    assertThat(avoidableOutages(exploration)).allMatch(outage -> isChosenBy(cluster, outage));
     if (cluster == ShippedCluster.FAILOVER_RESERVE) {
       // That policy leaves a service stopped, to keep a node free.
-      assertThat(exploration.result()).isEqualTo(Exploration.Result.INCOMPLETE);
       assertThat(exploration.coverage().gaps())
           .singleElement()
           .asString()
           .endsWith("reports, which did not serve before the first fault.");
     } else {
-      assertThat(exploration.result()).isEqualTo(Exploration.Result.PASSED);
+      assertThat(exploration.coverage().isComplete()).isTrue();
     }
+  }
+
+  private static Stream<OutageSummary.Group> avoidableOutages(Exploration exploration) {
+    return exploration.outages().lasting().stream().filter(group -> group.outage().isCounted());
+  }
+
+  /** Whether a lasting outage follows from what the file states. */
+  private static boolean isChosenBy(ShippedCluster cluster, OutageSummary.Group outage) {
+    // The citizen must not share the peer's node. Without a handover, it counts as any service.
+    if (cluster == ShippedCluster.UNPROTECTED_PAIR && outage.services().equals(List.of("Ctz"))) {
+      return true;
+    }
+    return outage.faults().stream().allMatch(fault -> waitsForOperator(cluster.file(), fault));
+  }
+
+  private static boolean waitsForOperator(GivenFile shipped, String fault) {
+    // A file for three nodes has no delay that would decide the race once it is cut to a pair.
+    if (fault.endsWith("the nodes fence each other")) {
+      return shipped.nodeNames().size() > 2;
+    }
+    return fault.contains(", start of ") && shipped.text().contains("x-drover-retry-after: 0");
   }
 
   static Stream<StarterFile> starters() {
@@ -165,7 +188,10 @@ class ExploreMatchesDaemonsTest {
     Exploration exploration =
         assertAgreement(unfenced, Topology.PAIR, fault -> losses.contains(fault.kind()));
 
-    assertThat(exploration.result()).isEqualTo(Exploration.Result.PASSED);
+    assertThat(exploration.result()).isEqualTo(Exploration.Result.STAYS_DOWN);
+    assertThat(exploration.coverage().isComplete()).isTrue();
+    assertThat(avoidableOutages(exploration).flatMap(outage -> outage.faults().stream()))
+        .contains("pcmk1 loses power");
   }
 
   private static boolean isSelected(String prefix, Fault fault) {
