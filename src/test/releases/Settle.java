@@ -1,3 +1,5 @@
+import java.util.function.Predicate;
+import dev.drover.model.config.Configuration;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.format.cib.CibReader;
@@ -51,8 +53,31 @@ final class Settle {
             .filter(cluster -> cluster.toString().endsWith(".xml"))
             .isPresent();
     for (int i = 0; i < last.views().size(); i++) {
-      save(last.views().get(i).state(), last.endTime(), isCib, Path.of(output + "-" + i));
+      ClusterState state = withoutStaleConstraints(last.views().get(i).state());
+      save(state, last.endTime(), isCib, Path.of(output + "-" + i));
     }
+  }
+
+  /** A scenario keeps the constraints of a resource that it removes, which no CIB may. */
+  private static ClusterState withoutStaleConstraints(ClusterState state) {
+    Configuration old = state.configuration();
+    Predicate<String> exists =
+        name ->
+            name == null
+                || old.findResource(name).isPresent()
+                || old.tags().containsKey(name)
+                || old.resourcesByTemplate().containsKey(name);
+    var constraints =
+        new Configuration.ConstraintsByType(
+            old.locations().stream().filter(each -> exists.test(each.resource())).toList(),
+            old.colocations().stream()
+                .filter(each -> exists.test(each.dependent()) && exists.test(each.primary()))
+                .toList(),
+            old.orders().stream()
+                .filter(each -> exists.test(each.first()) && exists.test(each.then()))
+                .toList(),
+            old.tickets());
+    return new ClusterState(old.withConstraints(constraints), state.status());
   }
 
   private static ClusterState settle(ClusterState initial) {
