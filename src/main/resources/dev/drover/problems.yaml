@@ -109,7 +109,7 @@ Resources:
     see: docs/services.md
     text: |-
       A service has been started, but its default monitor has never found it
-      running. It may be a job that is meant to exit, so Drover leaves it alone.
+      running. It may be a job that should exit, so Drover leaves it alone.
       Restart it, or disable the monitor of such a job.
   foreign-start:
     see: docs/services.md
