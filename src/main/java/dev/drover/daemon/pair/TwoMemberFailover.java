@@ -2,14 +2,12 @@ package dev.drover.daemon.pair;
 
 import static dev.drover.daemon.execution.FencingService.RECONNECT_TIME;
 
-import dev.drover.controller.FencingTurns;
 import dev.drover.controller.PairSituation;
 import dev.drover.controller.PairSituation.Circumstance;
 import dev.drover.controller.PairVerdict;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
-import dev.drover.daemon.execution.FencerPosition;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.membership.Membership;
@@ -27,7 +25,6 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.replica.RaftReplica;
-import dev.drover.recording.Decider;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.state.StatusDraft;
 import dev.drover.transport.peer.PeerIdentity;
@@ -74,19 +71,17 @@ public final class TwoMemberFailover implements PairFailover {
 
   private final NodeContext context;
   private final ReplicatedState replicatedState;
-  private final ClusterRules rules;
   private final StartupLogSelection logSelection;
   private final NodeLossConfirmation lossConfirmation;
   private final NodeWorker nodeWorker;
   private final FencingService fencingService;
   private final PausableLeadership leadership;
   private final Consumer<PeerIdentity> onAbsentMember;
-  private final Consumer<FencingRecord> onFailedFencing;
   private final BooleanSupplier isClosed;
   private final NetworkCheck networkCheck;
   private final ReachableNodes heartbeats;
   private final NodeProtocolVersions versions;
-  private final FencingSchedule schedule;
+  private final PartnerFencings fencings;
   private final InPlaceRecovery recovery;
   private final ExecutorService blockingTasks;
   private final Set<String> reachableNodes = new HashSet<>();
@@ -130,17 +125,23 @@ public final class TwoMemberFailover implements PairFailover {
     this.networkCheck = networkCheck;
     this.heartbeats = membership.reachableNodes();
     this.versions = versions;
-    this.schedule = schedule;
+    this.fencings =
+        new PartnerFencings(
+            context,
+            replicatedState,
+            rules,
+            fencingService,
+            schedule,
+            this::isPartner,
+            onFailedFencing);
     this.blockingTasks = context.machine().newThread("replication");
     this.replicatedState = replicatedState;
-    this.rules = rules;
     this.logSelection = membership.log();
     this.lossConfirmation = membership.lossConfirmation();
     this.nodeWorker = nodeWorker;
     this.fencingService = fencingService;
     this.leadership = leadership;
     this.onAbsentMember = onAbsentMember;
-    this.onFailedFencing = onFailedFencing;
     this.isClosed = isClosed;
     this.recovery =
         new InPlaceRecovery(
@@ -237,10 +238,7 @@ public final class TwoMemberFailover implements PairFailover {
 
   /** Returns whether the other member would win a race of fencings by its priority. */
   boolean isFavoured(String peer) {
-    ClusterState known = replicatedState.current().state();
-    return TwoMemberFencing.findDelayedFencing(
-            peer, rules.planner(Decider.SURVIVOR), known, context.clock().instant())
-        .isPresent();
+    return fencings.isFavoured(peer);
   }
 
   /** Makes this member the only voter, while the other one stays online. */
@@ -671,49 +669,15 @@ public final class TwoMemberFailover implements PairFailover {
     networkCheck.runWhenReachable(() -> state instanceof PairState.Fencing, task);
   }
 
-  /**
-   * Returns the position of this member, if it waits so long for its turn. With equal priorities it
-   * has no head start, because the other member does not wait.
-   */
-  private FencerPosition findPosition(String peer, Duration wait) {
-    FencingTurns turns = schedule.latestTurns(peer);
-    if (wait.isZero() || wait.compareTo(turns.offset()) > 0) {
-      return FencerPosition.ALONE;
-    }
-    ClusterState known = replicatedState.current().state();
-    boolean doesPeerYield =
-        TwoMemberFencing.findDelayedFencing(
-                context.node(), rules.planner(Decider.SURVIVOR), known, context.clock().instant())
-            .filter(ofThisMember -> turns.yields(ofThisMember.delay()))
-            .isPresent();
-    return doesPeerYield ? FencerPosition.ALONE_WITH_HEAD_START : FencerPosition.ALONE;
-  }
-
   private void startFencing(PairState.Loss loss) {
     String peer = loss.member();
     replicatedState.assumeEntriesOf(logSelection.replica(), context.logger());
     TwoMemberFencing fencing =
-        new TwoMemberFencing(
-            context,
+        fencings.create(
             peer,
-            rules.planner(Decider.SURVIVOR),
-            () -> replicatedState.current().state(),
-            replicatedState::appliedConfiguration,
-            // A member without a log fences nobody.
-            planned ->
-                loss.cause() == PairState.Cause.NO_LOG ? planned : schedule.findWait(peer, planned),
-            (assignment, lost, ended) ->
-                fencingService.startFencing(
-                    assignment,
-                    lost,
-                    context.node(),
-                    loss.cause() == PairState.Cause.UNREACHABLE
-                        ? findPosition(peer, Duration.ofMillis(assignment.delayMs()))
-                        : FencerPosition.CONNECTED,
-                    ended),
+            loss.cause() == PairState.Cause.NO_LOG,
             this::runWhenNetworkIsReachable,
-            (action, reason) -> continueAlone(peer, action, reason, false, false),
-            onFailedFencing);
+            (action, reason) -> continueAlone(peer, action, reason, false, false));
     // A fencing that a leader has assigned would be joined, and then cancelled with its term.
     fencingService.cancelFencing(peer, "this member fences it without a leader");
     fencing.start();
@@ -812,10 +776,7 @@ public final class TwoMemberFailover implements PairFailover {
 
   /** Returns whether this member would take its turn to fence a node before that node does. */
   boolean wouldFenceFirst(String node) {
-    return !node.equals(context.node())
-        && isPartner(node)
-        && schedule.latestTurns(node).areUsed()
-        && !isFavoured(node);
+    return fencings.wouldFenceFirst(node);
   }
 
   /** Returns whether the first attempt to fence the other member is about to begin, or runs. */
