@@ -179,20 +179,6 @@ Fencing devices:
       including those of your own rules.
 
 Pairs and voters:
-  fencing-race:
-    see: docs/two-members.md
-    text: |-
-      A pair has no `priority-fencing-delay`, and its fencing devices have no
-      delay, or the same fixed delay for both members. After a network split, the
-      members fence each other at the same time, and both can go down. Set
-      `priority-fencing-delay`, and give the service a `priority`. Two nodes in a
-      file count as a pair unless the file states a witness with
-      `witnesses: [NAME]`.
-  fixed-fencing-delay:
-    text: |-
-      A pair has no `priority-fencing-delay`, and `pcmk_delay_base` or `delay`
-      gives one member a longer fencing delay. That member wins every network
-      split, even when it is the idle one. Use `priority-fencing-delay`.
   no-nodes:
     text: |-
       The configuration has resources, but no nodes. Nothing can run, and most
@@ -212,15 +198,7 @@ Pairs and voters:
     text: |-
       `priority-fencing-delay` is set, but no resource has a `priority`, or only
       clones that run on several nodes and are not promotable have one. The delay
-      favours no node, so in a pair the member whose name comes first wins every
-      split.
-  priority-delay-too-short:
-    see: docs/two-members.md
-    text: |-
-      In a pair, the delay of a device can outweigh `priority-fencing-delay`, or
-      that option is below 10 s. Set that option to twice the device's longest
-      delay, and to at least 10 s, because a device that answers slowly also
-      delays the member that is to win.
+      favours no node when the cluster splits into halves.
   watchdog-in-pair:
     severity: [danger]
     text: |-

@@ -120,13 +120,13 @@ cluster:
     meaning: >-
       How long the fencing of a lost member is delayed if the priorities of its active resources have the highest sum, so
       that this member wins a network split. There is no delay if more than half of the members are online, or if all
-      members have the same sum. In a pair, the second member can wait longer, so that both never fence at the same moment.
-      Worker nodes other than remote and guest nodes count as members here, but do not give a pair a majority.
+      members have the same sum. Worker nodes other than remote and guest nodes count as members here. A pair does not
+      need this option, and takes it as the least time that its second member waits.
   priority-fencing-power-check:
     type: boolean
     default: "false"
     needs: [priority-fencing-delay]
-    meaning: "Skip the rest of `priority-fencing-delay` once the fencing devices report that the node is off."
+    meaning: "Skip the rest of `priority-fencing-delay` once the fencing devices report that the node is off. A pair always does."
   node-timeout:
     type: duration
     default: "0"
@@ -320,8 +320,8 @@ resource:
     type: score
     default: "0"
     meaning: >-
-      If not all resources can run, those with a higher priority get a node first. `priority-fencing-delay` also uses the
-      priorities, to choose the member that survives a network split.
+      If not all resources can run, those with a higher priority get a node first. A pair and `priority-fencing-delay` also
+      use the priorities, to choose the member that survives a network split.
   critical:
     type: boolean
     default: "true"

@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import dev.drover.devices.FencingDevice;
 import dev.drover.devices.FencingDevice.DeviceDelay;
 import dev.drover.devices.FencingDeviceReader.ParsedDevice;
 import dev.drover.model.DurationParser;
@@ -14,7 +15,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Keeps the two members of a pair from fencing each other at the same moment.
+ * Keeps the two members of a pair from fencing each other at the same moment, while one of them
+ * runs release 0.7.0. Otherwise they use {@link PairSlots}.
  *
  * <p>The rules tell each member whether to yield, which means to wait for {@code
  * priority-fencing-delay}. Both may get the same answer, because their priorities are equal or
@@ -64,7 +66,7 @@ public record FencingTurns(Duration delay, Duration offset) {
       Duration ofAgent =
           Duration.ofMillis(
               DurationParser.parseMillisOrZero(
-                  parsed.device().parameters().getOrDefault("delay", "0")));
+                  parsed.device().parameters().getOrDefault(FencingDevice.AGENT_DELAY, "0")));
       delays.add(ofDevice.longest().plus(ofAgent));
       members.forEach(member -> delays.add(ofDevice.shortestFor(member).plus(ofAgent)));
     }

@@ -450,10 +450,13 @@ public final class ClusterMember
    *
    * @param timeSinceHeartbeat how long ago the last heartbeat of a node arrived
    * @param reachableTime how long a node has been reachable without a gap
+   * @param lastContact when this member and another last heard each other
    */
   void start(
       Function<PeerIdentity, Duration> timeSinceHeartbeat,
-      Function<PeerIdentity, Duration> reachableTime) {
+      Function<PeerIdentity, Duration> reachableTime,
+      Function<String, Optional<Instant>> lastContact) {
+    parts.partnerContact.useHeartbeats(lastContact);
     this.timeSinceHeartbeat = timeSinceHeartbeat;
     parts.membership.voters().useHeartbeats(reachableTime);
     context.pauses().tick();
@@ -488,6 +491,8 @@ public final class ClusterMember
       parts.leadershipManager.leaderChanged(null);
     }
     parts.pair.check();
+    parts.slotAgreement.check();
+    parts.partnerContact.store();
     parts.nodeListExchange.readLog();
     parts.nodeListUpdater.proceed();
     if (isStarting && followsOrHasDecided()) {
@@ -652,6 +657,7 @@ public final class ClusterMember
     parts.leadershipManager.eligibility().configurationChanged(activeLeader);
     activeLeader.configured(parts.replicatedState.current().state().configuration());
     parts.pair.configurationChanged();
+    parts.slotAgreement.check();
   }
 
   @Override

@@ -85,7 +85,12 @@ public final class MemberDaemon implements Daemon {
     }
     context
         .loop()
-        .execute(() -> member.start(transport::timeSinceHeartbeat, transport::reachableTime));
+        .execute(
+            () ->
+                member.start(
+                    transport::timeSinceHeartbeat,
+                    transport::reachableTime,
+                    transport::lastContactWith));
 
     parts.register(
         MonitoringServer.start(context, environment::condition, member::health, member::observe));

@@ -38,9 +38,11 @@ import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.daemon.noquorum.ElectingMajority;
 import dev.drover.daemon.noquorum.LeaderLossHandler;
-import dev.drover.daemon.pair.FencingSchedule;
 import dev.drover.daemon.pair.Pair;
+import dev.drover.daemon.pair.PairSchedules;
+import dev.drover.daemon.pair.PartnerContact;
 import dev.drover.daemon.pair.PowerFencingCheck;
+import dev.drover.daemon.pair.SlotAgreement;
 import dev.drover.daemon.pair.SplitWinner;
 import dev.drover.daemon.pair.TwoMemberFailover;
 import dev.drover.daemon.pair.VotePromise;
@@ -81,6 +83,8 @@ final class MemberParts {
   final NodeWorker nodeWorker;
   final WatchdogLeaseRequester leaseRequester;
   final Pair pair;
+  final PartnerContact partnerContact;
+  final SlotAgreement slotAgreement;
   final ElectingMajority electingMajority;
   final LeaderLossHandler leaderLossHandler;
   final LeadershipManager leadershipManager;
@@ -180,6 +184,7 @@ final class MemberParts {
 
     NetworkCheck networkCheck =
         new NetworkCheck(context, environment.hostProbe(), FencingService.RECONNECT_TIME);
+    partnerContact = new PartnerContact(context, environment.runtimeFolder());
     TwoMemberFailover failover =
         new TwoMemberFailover(
             context,
@@ -190,7 +195,16 @@ final class MemberParts {
             fencing,
             networkCheck,
             messaging.protocolVersions(),
-            new FencingSchedule(context, replicatedState, membership, failureDetector.restarts()),
+            new PairSchedules(
+                context,
+                replicatedState,
+                rules,
+                messaging.protocolVersions(),
+                membership,
+                partnerContact,
+                failureDetector.restarts(),
+                networkCheck,
+                fencing),
             member,
             peer -> member.reachabilityChanged(peer, false),
             member::fencingFailedWithoutLeader,
@@ -272,6 +286,15 @@ final class MemberParts {
             promise,
             failover,
             powerFencing);
+
+    slotAgreement =
+        new SlotAgreement(
+            context,
+            leadershipManager,
+            messaging.protocolVersions(),
+            membership.nodeTimeout(),
+            fencing,
+            failover::isTwoMemberCluster);
 
     WorkingVotes workingVotes = new WorkingVotes(site.node(), log, messaging.linkStates(), health);
     nodeListUpdater =

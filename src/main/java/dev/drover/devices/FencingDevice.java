@@ -6,6 +6,7 @@ import dev.drover.devices.FencingDevice.HostCheck;
 import dev.drover.model.fact.FenceAgentKind;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,9 +27,19 @@ public record FencingDevice(
     Map<String, String> parameters,
     DeviceOptions options,
     FenceAgentKind kind) {
+  /** The parameter with the time that a standard agent waits before it fences. */
+  public static final String AGENT_DELAY = "delay";
+
   /** Returns the devices whose success can count as fencing. */
   public static List<FencingDevice> withoutObservers(List<FencingDevice> devices) {
     return devices.stream().filter(device -> !device.kind().onlyObserves()).toList();
+  }
+
+  /** Returns the device without the parameter that makes its agent wait before it fences. */
+  public FencingDevice withoutDelayOfAgent() {
+    Map<String, String> others = new LinkedHashMap<>(parameters);
+    others.remove(AGENT_DELAY);
+    return new FencingDevice(id, agent, others, options, kind);
   }
 
   /** Omits the parameters, which may contain passwords. */

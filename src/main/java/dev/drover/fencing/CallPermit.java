@@ -1,6 +1,7 @@
 package dev.drover.fencing;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /** Port: decides whether a request may call a device now. Asked on any thread. */
 @FunctionalInterface
@@ -24,5 +25,10 @@ public interface CallPermit {
   /** Returns whether the node may fence this member too, but has a later turn. */
   default boolean hasHeadStart() {
     return false;
+  }
+
+  /** Returns the gate that each level must pass, if there is one. */
+  default Optional<LevelGate> gate() {
+    return Optional.empty();
   }
 }

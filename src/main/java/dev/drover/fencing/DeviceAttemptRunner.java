@@ -47,6 +47,8 @@ final class DeviceAttemptRunner {
     }
   }
 
+  private static final String SLOT_ENDED = "it has not finished within this member's slot";
+
   private final FencingRequest request;
   private final CallPermit permit;
   private final DeviceRunner runner;
@@ -62,6 +64,9 @@ final class DeviceAttemptRunner {
   private volatile boolean isUnwanted;
   private volatile boolean isDelayShortened;
   private volatile List<FencingDevice> level = List.of();
+
+  /** Null unless the present level has passed the gate. */
+  private volatile LevelGate.@Nullable Admission admission;
 
   DeviceAttemptRunner(
       FencingRequest request,
@@ -88,12 +93,66 @@ final class DeviceAttemptRunner {
   boolean beginLevel(List<FencingDevice> devices) {
     level = devices;
     hasLevelStarted = false;
+    admission = null;
     if (isUnwanted && request.action().isFencing()) {
       devices.forEach(
           device -> recordSkipped(device.id(), request.action(), "the request was cancelled"));
       return false;
     }
     return true;
+  }
+
+  /** Whether a gate admits the levels, so that a reboot is done once the power is off. */
+  boolean hasGate() {
+    return permit.gate().isPresent();
+  }
+
+  /** Tells the gate of a level that may be needed later. */
+  void expectLevel(List<FencingDevice> devices) {
+    gateOf(devices).ifPresent(gate -> gate.expect(devices));
+  }
+
+  /** Waiting for a crash dump harms nobody, and takes longer than a slot. */
+  private Optional<LevelGate> gateOf(List<FencingDevice> devices) {
+    boolean isHarmless =
+        FencingDevice.withoutObservers(devices).stream()
+            .allMatch(device -> device.kind() == FenceAgentKind.CRASH_DUMP);
+    return isHarmless ? Optional.empty() : permit.gate();
+  }
+
+  /** Handles that the present level has fenced the node, or has failed. */
+  void endLevel(boolean hasSucceeded) {
+    if (admission != null) {
+      permit.gate().orElseThrow().levelEnded(hasSucceeded);
+    }
+  }
+
+  /** Turns devices on after the request has ended, one after the other. */
+  void turnOnAfterwards(List<FencingDevice> devices) {
+    CompletableFuture<Void> previous = CompletableFuture.completedFuture(null);
+    for (FencingDevice device : devices) {
+      previous = previous.thenCompose(ended -> turnOn(device));
+    }
+    var unused = previous;
+  }
+
+  private CompletableFuture<Void> turnOn(FencingDevice device) {
+    return runner
+        .run(device, FenceAgentAction.ON, request.node(), timeoutOf(device))
+        .thenAccept(
+            result -> {
+              if (!result.hasSucceeded()) {
+                String reason = "`%s`: %s".formatted(device.id(), result.reason());
+                permit.gate().orElseThrow().turningOnFailed(reason);
+              }
+            });
+  }
+
+  /** The parts of a reboot that a gate has split keep its timeout, unless they have their own. */
+  private Duration timeoutOf(FencingDevice device) {
+    return hasGate()
+        ? device.options().timeout(request.action(), request.timeout())
+        : request.timeout();
   }
 
   /** Skips all further devices, because the request has ended in another way. */
@@ -165,7 +224,16 @@ final class DeviceAttemptRunner {
   /** Asks a device for an action. Returns true if it succeeds. */
   CompletableFuture<Boolean> runDevice(FencingDevice device, FenceAgentAction action) {
     Duration startTime = timer.now();
-    return delayDevice(device, action)
+    boolean hasDelays = permit.gate().filter(LevelGate::replacesDelays).isEmpty();
+    CompletableFuture<Optional<String>> delay =
+        hasDelays
+            ? delayDevice(device, action)
+            : CompletableFuture.completedFuture(findObstacle(null));
+    FencingDevice called = hasDelays ? device : device.withoutDelayOfAgent();
+    return delay
+        .thenCompose(
+            obstacle ->
+                obstacle.isEmpty() ? passGate() : CompletableFuture.completedFuture(obstacle))
         .thenCompose(
             obstacle -> {
               if (obstacle.isPresent()) {
@@ -176,11 +244,35 @@ final class DeviceAttemptRunner {
                   new DeviceRunner.Control(
                       () -> permitCall(action),
                       () -> !(isUnwanted && action.isFencing()) && permitCall(action),
-                      interruptionOf(device, action));
+                      interruptionOf(device, action).acceptEither(deadline(), either -> {}));
               return runner
-                  .run(device, action, request.node(), request.timeout(), control)
+                  .run(called, action, request.node(), timeoutOf(device), control)
                   .thenApply(result -> recordResult(device, action, result, startTime));
             });
+  }
+
+  /** Waits before the first device of a level. Returns why it must not be called, if so. */
+  private CompletableFuture<Optional<String>> passGate() {
+    LevelGate gate = gateOf(level).orElse(null);
+    if (gate == null || admission != null) {
+      return CompletableFuture.completedFuture(
+          deadline().isDone() ? Optional.of(SLOT_ENDED) : Optional.empty());
+    }
+    return gate.admit(level)
+        .thenApply(
+            answer -> {
+              if (answer.refusal() != null) {
+                return Optional.of(answer.refusal());
+              }
+              admission = answer;
+              isDelayShortened = answer.isEarly();
+              return findObstacle(null);
+            });
+  }
+
+  private CompletableFuture<Void> deadline() {
+    LevelGate.Admission current = admission;
+    return current == null ? new CompletableFuture<>() : current.deadline();
   }
 
   /**
@@ -201,7 +293,9 @@ final class DeviceAttemptRunner {
     DeviceAttempt.Status status =
         result.hasSucceeded() ? DeviceAttempt.Status.SUCCEEDED : DeviceAttempt.Status.FAILED;
     Duration duration = timer.now().minus(startTime);
-    add(new DeviceAttempt(device.id(), action, status, result.reason(), duration));
+    boolean wasKilled = !result.hasSucceeded() && deadline().isDone();
+    String reason = wasKilled ? SLOT_ENDED + "; the device may have acted" : result.reason();
+    add(new DeviceAttempt(device.id(), action, status, reason, duration));
     return result.hasSucceeded();
   }
 

@@ -5,6 +5,7 @@ import dev.drover.devices.FencingDevice;
 import dev.drover.fencing.DeviceAttemptRunner.DeviceCapabilities;
 import dev.drover.fencing.FencingExecutor.FencingConfiguration;
 import dev.drover.fencing.FencingResult.Certainty;
+import dev.drover.fencing.agent.FenceAgentMetadata;
 import dev.drover.fencing.device.TargetCheck;
 import dev.drover.fencing.device.TargetCheck.CheckResult;
 import dev.drover.model.fact.FenceAgentKind;
@@ -89,7 +90,27 @@ final class FencingProcedure {
     List<List<String>> levels =
         Objects.requireNonNullElseGet(
             request.levels(), () -> configuration.topology().levelsFor(request.node()));
+    levels.forEach(this::expect);
     return levels.isEmpty() ? tryDevices() : anySucceeds(levels, this::tryLevel);
+  }
+
+  private void expect(List<String> level) {
+    List<FencingDevice> devices =
+        level.stream().flatMap(id -> configuration.findDevice(id).stream()).toList();
+    if (attempts.hasGate() && devices.size() == level.size()) {
+      expectIfAllCanFence(checkDevices(devices));
+    }
+  }
+
+  private void expectIfAllCanFence(List<CheckedDevice> level) {
+    var unused =
+        allSucceed(level, each -> each.checkResult().thenApply(CheckResult::canFence))
+            .thenAccept(
+                canAllFence -> {
+                  if (canAllFence) {
+                    attempts.expectLevel(level.stream().map(CheckedDevice::device).toList());
+                  }
+                });
   }
 
   private CompletableFuture<Boolean> tryLevel(List<String> level) {
@@ -125,14 +146,19 @@ final class FencingProcedure {
       return CompletableFuture.completedFuture(false);
     }
     // The node has several power supplies or storage paths, so all must be off at the same time.
-    return request.action() == FenceAgentAction.REBOOT && devices.size() > 1
-        ? new PowerCycle(attempts).run(devices)
-        : allSucceed(devices, this::runSingleDevice);
+    CompletableFuture<Boolean> result =
+        request.action() == FenceAgentAction.REBOOT && devices.size() > 1
+            ? new PowerCycle(attempts).run(devices)
+            : allSucceed(devices, this::runSingleDevice);
+    return result.whenComplete(
+        (hasSucceeded, failure) -> attempts.endLevel(failure == null && hasSucceeded));
   }
 
   private CompletableFuture<Boolean> tryDevices() {
+    List<CheckedDevice> candidates = checkDevices(configuration.devices());
+    candidates.forEach(candidate -> expectIfAllCanFence(List.of(candidate)));
     return anySucceeds(
-        checkDevices(configuration.devices()),
+        candidates,
         candidate ->
             canFence(candidate)
                 .thenCompose(
@@ -154,10 +180,19 @@ final class FencingProcedure {
               if (metadata == null) {
                 return CompletableFuture.completedFuture(false);
               }
-              return metadata.supports(FenceAgentAction.REBOOT)
+              return metadata.supports(FenceAgentAction.REBOOT) && !splitsReboot(device, metadata)
                   ? runDevice(device)
                   : new PowerCycle(attempts).run(List.of(device));
             });
+  }
+
+  /** A slot is too short for a whole reboot. */
+  private boolean splitsReboot(FencingDevice device, FenceAgentMetadata metadata) {
+    return attempts.hasGate()
+        && metadata.cutsPower(device.kind())
+        && !DeviceCapabilities.of(device, metadata).requiresUnfencing()
+        && Stream.of(FenceAgentAction.OFF, FenceAgentAction.ON)
+            .allMatch(part -> metadata.supports(part) && !device.options().hasCustomName(part));
   }
 
   private CompletableFuture<Boolean> runDevice(FencingDevice device) {
@@ -268,6 +303,10 @@ final class FencingProcedure {
                       each.capabilities().canTurnOn() && !each.capabilities().requiresUnfencing())
               .map(DeviceWithCapabilities::device)
               .toList();
+      if (attempts.hasGate()) {
+        attempts.turnOnAfterwards(devicesToTurnOn);
+        return CompletableFuture.completedFuture(true);
+      }
       return allSucceed(
           devicesToTurnOn,
           device -> attempts.runDevice(device, FenceAgentAction.ON).thenApply(ignored -> true));

@@ -4,6 +4,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ExecutionLimit;
 import dev.drover.model.fact.ExecutionLimitKind;
 import dev.drover.model.fact.FailureIsFatal;
+import dev.drover.model.fact.FavouredMember;
 import dev.drover.model.fact.FencingTimeout;
 import dev.drover.model.fact.ForeignStartsIgnored;
 import dev.drover.model.fact.ManuallyOperatedResource;
@@ -32,6 +33,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the limits and timeouts for executing a transition from the rules' conclusions. */
 final class ExecutionPolicyBuilder {
@@ -75,7 +77,14 @@ final class ExecutionPolicyBuilder {
         levels,
         fallbacks,
         deviceAccess,
-        waits);
+        waits,
+        favouredMember(session, nodes));
+  }
+
+  /** Rules that favour both members favour neither. */
+  private static @Nullable String favouredMember(RuleSession session, NodeTable nodes) {
+    Set<String> named = session.values(FavouredMember.class, fact -> nodes.nameOf(fact.node()));
+    return named.size() == 1 ? named.iterator().next() : null;
   }
 
   private static UnmanagedResources unmanagedResources(RuleSession session, NodeTable nodes) {

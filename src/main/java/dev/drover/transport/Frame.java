@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /** A kind of message, which both sides have agreed on, and its payload. */
 public final class Frame {
-  /** The kind of a heartbeat, which has no payload. */
+  /** The kind of a heartbeat, whose payload only {@link MutualContacts} reads. */
   public static final int HEARTBEAT = 0;
 
   private static final Frame HEARTBEAT_FRAME = new Frame(HEARTBEAT, new byte[0]);

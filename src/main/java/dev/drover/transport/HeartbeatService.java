@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +35,7 @@ public final class HeartbeatService implements ConnectionListener, AutoCloseable
 
   private final Duration interval;
   private final HeartbeatMonitor monitor;
+  private final MutualContacts contacts = new MutualContacts();
   private final InstantSource clock;
   private final RandomGenerator random;
   private final ScheduledExecutorService scheduler;
@@ -93,6 +95,11 @@ public final class HeartbeatService implements ConnectionListener, AutoCloseable
     return monitor.timeWithoutGap(node, clock.instant());
   }
 
+  /** Returns when this node and a member last heard each other; empty if they never have. */
+  public synchronized Optional<Instant> lastContactWith(String member) {
+    return contacts.lastWith(member);
+  }
+
   private void scheduleNext() {
     long intervalNanos = interval.toNanos();
     scheduler.schedule(
@@ -104,7 +111,10 @@ public final class HeartbeatService implements ConnectionListener, AutoCloseable
   private synchronized void sendHeartbeats() {
     if (!isClosed) {
       scheduleNext();
-      connections.values().forEach(connection -> connection.send(Frame.heartbeat()));
+      Instant now = clock.instant();
+      connections
+          .values()
+          .forEach(connection -> connection.send(contacts.heartbeatFor(connection.peer(), now)));
       reportChanges();
       monitor
           .nextExpiry()
@@ -165,6 +175,7 @@ public final class HeartbeatService implements ConnectionListener, AutoCloseable
       Instant now = clock.instant();
       boolean wasUp = monitor.linkState(connection.id(), now) == HeartbeatMonitor.State.UP;
       monitor.recordMessage(connection.id(), now);
+      contacts.received(connection.peer(), frame, now);
       // checking a thousand links at every frame would take all the time
       if (!wasUp || now.isAfter(lastCheck.plus(interval.dividedBy(CHECKS_PER_INTERVAL)))) {
         reportChanges();

@@ -55,7 +55,8 @@ final class RulelessScheduler implements TransitionPlanner {
           Map.of(),
           Set.of(),
           FencingDeviceAccess.UNRESTRICTED,
-          TimedWaits.NONE);
+          TimedWaits.NONE,
+          null);
 
   @Override
   public ExecutableDecision plan(ClusterState state, Instant now) {

@@ -1,5 +1,7 @@
 package dev.drover.takeover;
 
+import dev.drover.fencing.slots.FencingSlot;
+import dev.drover.fencing.slots.SlotPlan;
 import static dev.drover.takeover.Design.COMPLETE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -44,6 +46,34 @@ class AgreementTest {
         assertThat(endOf(start, new Goal(favour, true, true))).isEqualTo(Plan.TURNS);
       }
     }
+  }
+
+  @Test
+  void daemonWritesThePlansOfTheModel() {
+    for (Logs logs : Logs.OF_LAST_RELEASE.reachable(COMPLETE)) {
+      for (Slot slot : List.of(Logs.QUICK, Slot.BASE, Logs.LONG)) {
+        Plan latest = logs.stored().ofA();
+        Plan favour = Plan.favour(Name.B, slot);
+        Agreement model = new Agreement(COMPLETE);
+
+        assertThat(withLengthsOf(latest).stepTowards(withLengthsOf(favour)))
+            .isEqualTo(withLengthsOf(model.next(latest, true, new Goal(favour, true, false))));
+        assertThat(withLengthsOf(latest).stepBack(withLengthsOf(favour)))
+            .isEqualTo(withLengthsOf(model.next(latest, true, new Goal(favour, true, true))));
+      }
+    }
+  }
+
+  /** The daemon divides a slot more finely than ticks can. */
+  private static SlotPlan withLengthsOf(Plan plan) {
+    SlotPlan exact = plan.ofProduct();
+    return new SlotPlan(
+        exact.kind(),
+        exact.favoured(),
+        FencingSlot.ofLength(exact.first().lengthMs()),
+        FencingSlot.ofLength(exact.later().lengthMs()),
+        exact.cycleMs(),
+        exact.leadMs());
   }
 
   private static Plan endOf(Plan start, Goal goal) {

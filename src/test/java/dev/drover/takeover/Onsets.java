@@ -32,7 +32,11 @@ final class Onsets {
   private static List<Move> members(Setting setting, Name name, Move before) {
     boolean hasStatus = setting.device().hasStatus();
     if (setting.lineup().of(name).kind() != Plan.Kind.TURNS) {
-      Member member = SlotMember.atLoss(setting.timetable(name), hasStatus);
+      Timetable timetable = setting.timetable(name);
+      Member member =
+          setting.design().usesProduct()
+              ? ProductMember.atLoss(timetable, hasStatus)
+              : SlotMember.atLoss(timetable, hasStatus);
       return List.of(new Move(before.cause(), before.next().with(name, Daemon.of(member, 0))));
     }
     List<Move> moves = new ArrayList<>();

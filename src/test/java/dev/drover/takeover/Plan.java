@@ -1,5 +1,6 @@
 package dev.drover.takeover;
 
+import dev.drover.fencing.slots.SlotPlan;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +55,17 @@ record Plan(Kind kind, @Nullable Name favoured, Slot first, Slot later, int cycl
   /** Whether slots 1 and 2 of another plan avoid slots 3 and 4 of this one. */
   boolean leavesRoomFor(Plan other) {
     return later.length() <= other.later.length() && other.cycle <= cycle;
+  }
+
+  /** Returns the daemon's plan with the same slots. */
+  SlotPlan ofProduct() {
+    return new SlotPlan(
+        SlotPlan.Kind.valueOf(kind.name()),
+        favoured == null ? null : favoured.name(),
+        first.ofProduct(),
+        later.ofProduct(),
+        cycle * Times.TICK_MILLIS,
+        0);
   }
 
   @Override

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource.Mode;
 
 /**
  * Tests that the design needs each of its rules. The output has a shortest way to each harm. {@link
- * SlotModelTest} shows that the same scenes do no harm with the rule.
+ * SlotModelTest} shows that the daemon's step does no harm in the same scenes.
  */
 @Tag(TestLevel.SWEEPS)
 class RemovedRuleTest {

@@ -1,5 +1,7 @@
 package dev.drover.takeover;
 
+import dev.drover.fencing.slots.FencingSlot;
+
 /**
  * The length of a slot, as the times that it allows a device.
  *
@@ -19,6 +21,11 @@ record Slot(int statusTime, int offTime) {
   static Slot ofLength(int length) {
     int statusTime = length / 10;
     return new Slot(statusTime, length / 2 - Times.SKEW - statusTime);
+  }
+
+  FencingSlot ofProduct() {
+    long tick = Times.TICK_MILLIS;
+    return new FencingSlot(Times.SKEW * tick, statusTime * tick, offTime * tick);
   }
 
   int length() {

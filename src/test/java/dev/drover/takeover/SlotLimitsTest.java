@@ -1,6 +1,6 @@
 package dev.drover.takeover;
 
-import static dev.drover.takeover.Design.COMPLETE;
+import static dev.drover.takeover.Design.PRODUCT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.levels.TestLevel;
@@ -10,7 +10,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Shows what can turn both machines off despite the complete design. */
+/** Shows what can turn both machines off despite the daemon's step. */
 @Tag(TestLevel.SWEEPS)
 class SlotLimitsTest {
   private static final Scene SPLIT = Scene.of(Onset.SPLIT);
@@ -35,7 +35,7 @@ class SlotLimitsTest {
   }
 
   private static void assertBothOff(Scene scene, Lineups lineups) {
-    Search.Result result = Search.run(COMPLETE, scene, lineups.of(COMPLETE), Set.of(Harm.BOTH_OFF));
+    Search.Result result = Search.run(PRODUCT, scene, lineups.of(PRODUCT), Set.of(Harm.BOTH_OFF));
 
     assertThat(result.story()).isPresent();
     System.out.printf("Both are off in %s: %s%n", scene, result.story().orElseThrow());

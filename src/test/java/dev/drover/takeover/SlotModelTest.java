@@ -1,6 +1,6 @@
 package dev.drover.takeover;
 
-import static dev.drover.takeover.Design.COMPLETE;
+import static dev.drover.takeover.Design.PRODUCT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.levels.TestLevel;
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests that the complete design does no harm, wherever in a change of the plan the contact is
+ * Tests that the daemon's step does no harm, wherever in a change of the plan the contact is
  * lost. The output has the number of states of each search.
  */
 @Tag(TestLevel.SWEEPS)
@@ -33,13 +33,13 @@ class SlotModelTest {
   @EnumSource
   void noLossOfContactDoesHarm(Onset onset) {
     for (Lineups lineups : EnumSet.range(Lineups.TURNS, Lineups.SLOTS)) {
-      verify(COMPLETE, Scene.of(onset), lineups, ANY_HARM);
+      verify(PRODUCT, Scene.of(onset), lineups, ANY_HARM);
     }
   }
 
   @Test
   void noFaultDuringASplitDoesHarm() {
-    verify(COMPLETE, SPLIT.withAnyFault(), Lineups.SLOTS, ANY_HARM);
+    verify(PRODUCT, SPLIT.withAnyFault(), Lineups.SLOTS, ANY_HARM);
   }
 
   /**
@@ -51,36 +51,36 @@ class SlotModelTest {
     Scene scene = SPLIT.with(Turns.WITHOUT_DELAY);
 
     verify(
-        COMPLETE, scene.withOneOf(Fault.FAILED_CALL, Fault.HUNG_AGENT), Lineups.BRIDGE, ANY_HARM);
+        PRODUCT, scene.withOneOf(Fault.FAILED_CALL, Fault.HUNG_AGENT), Lineups.BRIDGE, ANY_HARM);
     verify(
-        COMPLETE,
+        PRODUCT,
         scene.withOneOf(Fault.OUTAGE_OF_BOTH).withOutagesUpTo(1),
         Lineups.BRIDGE,
         ANY_HARM);
-    verify(COMPLETE, scene.withOneOf(Fault.CRASH), Lineups.BRIDGE, ANY_HARM);
+    verify(PRODUCT, scene.withOneOf(Fault.CRASH), Lineups.BRIDGE, ANY_HARM);
   }
 
   @Test
   void noFaultDoesHarmWhileOneMemberTakesTurns() {
     Scene scene = SPLIT.withAnyFault().withOutagesUpTo(OUTAGE_WITH_TURNS);
 
-    verify(COMPLETE, scene.with(Turns.OF_STARTERS), Lineups.MIXED, ANY_HARM);
-    verify(COMPLETE, scene.with(Turns.WITHOUT_DELAY), Lineups.MIXED, ANY_HARM);
+    verify(PRODUCT, scene.with(Turns.OF_STARTERS), Lineups.MIXED, ANY_HARM);
+    verify(PRODUCT, scene.with(Turns.WITHOUT_DELAY), Lineups.MIXED, ANY_HARM);
   }
 
   @ParameterizedTest
   @EnumSource(names = {"POWER_LOSS", "HANG"})
   void survivorTakesOverAfterAnyFault(Onset death) {
-    verify(COMPLETE, Scene.of(death).withAnyFault(), Lineups.STEADY, ANY_HARM);
+    verify(PRODUCT, Scene.of(death).withAnyFault(), Lineups.STEADY, ANY_HARM);
   }
 
   @Test
   void agentWithoutStatusDoesNoHarm() {
     Scene scene = SPLIT.with(Device.Kind.WITHOUT_STATUS);
 
-    verify(COMPLETE, scene.withAnyFault(), Lineups.UNMEASURED, ANY_HARM);
-    verify(COMPLETE, scene, Lineups.CHANGING, ANY_HARM);
-    verify(COMPLETE, scene, Lineups.MIXED, ANY_HARM);
+    verify(PRODUCT, scene.withAnyFault(), Lineups.UNMEASURED, ANY_HARM);
+    verify(PRODUCT, scene, Lineups.CHANGING, ANY_HARM);
+    verify(PRODUCT, scene, Lineups.MIXED, ANY_HARM);
   }
 
   @ParameterizedTest
@@ -88,7 +88,7 @@ class SlotModelTest {
   void pairFailsOverWithEachDevice(Device.Kind device) {
     for (Onset onset : EnumSet.of(Onset.SPLIT, Onset.POWER_LOSS, Onset.HANG)) {
       for (Lineups lineups : EnumSet.range(Lineups.TURNS, Lineups.SLOTS)) {
-        verify(COMPLETE, Scene.of(onset).with(device), lineups, WORST);
+        verify(PRODUCT, Scene.of(onset).with(device), lineups, WORST);
       }
     }
   }
@@ -98,7 +98,7 @@ class SlotModelTest {
   void slowDeviceFailsOverAfterAnyFault(Device.Kind device) {
     Scene scene = HANG.with(device).withSkew(0).withAnyFault().withOutagesUpTo(3);
 
-    verify(COMPLETE, scene, Lineups.UNMEASURED, WORST);
+    verify(PRODUCT, scene, Lineups.UNMEASURED, WORST);
   }
 
   /** So whatever two faults can do, they do through a call that may overrun its slot. */
@@ -106,7 +106,7 @@ class SlotModelTest {
   void twoFaultsTurnNotBothOffWhileEveryCallKeepsItsSlot() {
     Scene scene =
         SPLIT.withOneOf(Fault.OUTAGE_OF_ONE, Fault.FAILED_CALL, Fault.HUNG_AGENT, Fault.CRASH);
-    Design design = COMPLETE.without(Rule.SLOW_DEVICE_MAY_OVERRUN);
+    Design design = Design.COMPLETE.without(Rule.SLOW_DEVICE_MAY_OVERRUN);
     Set<Harm> harms = EnumSet.of(Harm.RUNS_TWICE, Harm.BOTH_OFF);
 
     verify(design, scene.twice(), Lineups.UNMEASURED, harms);

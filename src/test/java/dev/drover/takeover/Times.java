@@ -2,6 +2,8 @@ package dev.drover.takeover;
 
 /** The periods that do not depend on a device, in ticks. */
 final class Times {
+  static final long TICK_MILLIS = 1_000;
+
   /** The most by which the instants differ from which the members count. */
   static final int SKEW = 1;
 

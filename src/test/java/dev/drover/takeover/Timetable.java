@@ -1,5 +1,6 @@
 package dev.drover.takeover;
 
+import dev.drover.fencing.slots.SlotTimetable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,16 @@ final class Timetable {
     this.bridgeWait =
         design.has(Rule.BRIDGE_OUTWAITS_ALL_ROUNDS) ? turns.allRounds() : turns.round();
     this.repeatsFrom = findStartOfRepetition();
+  }
+
+  /** Returns the daemon's timetable with the same slots. */
+  SlotTimetable ofProduct() {
+    return new SlotTimetable(
+        plan.ofProduct(),
+        isFavoured(),
+        self == Name.A,
+        Times.RECONNECT * Times.TICK_MILLIS,
+        hold() * Times.TICK_MILLIS);
   }
 
   boolean has(Rule rule) {

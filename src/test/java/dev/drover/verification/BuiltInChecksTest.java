@@ -63,7 +63,6 @@ class BuiltInChecksTest {
           "with-role: Promoted,  => ",
           "promote db-clone => db-clone");
 
-  private static final String NO_DELAY = "delay: 15s => delay: 0";
   private static final String WATCHDOG = "option: fencing-watchdog-timeout: -1";
   private static final String LEVELS =
       "fencing: [{node: a, level: 1, devices: [off-a]}, {node: a, level: 2, devices: [watchdog]}]";
@@ -280,26 +279,6 @@ class BuiltInChecksTest {
               .unless("option: fencing-action: \"off\""),
           reports("node-warning", "a", "resource: {primitive: a, agent: \"lsb:a\"}")
               .butNot("list: a => list: x"),
-          reports("fencing-race", "", NO_DELAY)
-              .fixed()
-              .unless(WITH_WITNESS)
-              .unless(THIRD_NODE)
-              .unless("list: a => list: a, pcmk_delay_max: 10s"),
-          reports(
-                  "fencing-race",
-                  "",
-                  NO_DELAY,
-                  "parameters: {pcmk_host => parameters: {pcmk_delay_base: 5s, pcmk_host")
-              .fixed(),
-          reports(
-                  "fixed-fencing-delay",
-                  "a",
-                  NO_DELAY,
-                  "list: a => list: a, pcmk_delay_base: \"a:5s;b:0s\"")
-              .fixed()
-              .butNot(NO_DELAY),
-          reports("fixed-fencing-delay", "b", NO_DELAY, "\"b:2\" => \"b:2\", delay: 10")
-              .unless(WITH_WITNESS),
           reports("node-timeout-unstated", "", new SiteNodeTimeout(20_000)).fixed(),
           reports("no-stickiness", "site", "resource-stickiness: 100 => resource-stickiness: 0")
               .butNot("resource-stickiness: 100,  => "),
@@ -309,14 +288,10 @@ class BuiltInChecksTest {
           reports("no-reach", "", PAIR, new WithoutReach("a"))
               .butNot(PAIR)
               .butNot(WITH_WITNESS, new WithoutReach("a")),
-          reports("no-priority", "", "priority: 10 => priority: 0")
+          reports("no-priority", "", THIRD_NODE, "priority: 10 => priority: 0")
+              .butNot("priority: 10 => priority: 0")
               .unless(ofWeb("priority: 1"))
               .unless("promotable: true => promotable: true, priority: 1"),
-          reports("priority-delay-too-short", "off-a", "list: a => list: a, pcmk_delay_max: 30s")
-              .fixed(),
-          reports("priority-delay-too-short", "", "delay: 15s => delay: 5s")
-              .fixed()
-              .unless(WITH_WITNESS),
           reports("watchdog-in-pair", "a", WATCHDOG, "list: a => list: b", PAIR)
               .butNot(WATCHDOG, "list: a => list: b", WITH_WITNESS),
           reports(

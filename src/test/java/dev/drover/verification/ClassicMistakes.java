@@ -294,9 +294,6 @@ final class ClassicMistakes {
     return List.of(
         reports("fencing-disabled", "", NO_FENCING, "list: a => list: x", "witnesses: [w]")
             .butNot(),
-        reports("fencing-race", "", "delay: 15s => delay: 0", "priority: 10 => priority: 0")
-            .fixed(),
-        reports("fixed-fencing-delay", "a", "delay: 15s => delay: 0", ofA("delay: 30")).fixed(),
         reports(
                 "no-stickiness",
                 "db-clone",

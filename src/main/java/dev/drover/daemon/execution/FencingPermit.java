@@ -2,12 +2,15 @@ package dev.drover.daemon.execution;
 
 import dev.drover.daemon.core.PauseDetector;
 import dev.drover.fencing.CallPermit;
+import dev.drover.fencing.LevelGate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides just before each call of a fencing device whether its request is still current. If this
@@ -44,14 +47,21 @@ final class FencingPermit {
    *
    * @param isDecidedHere whether no cancellation can be lost. After its first call, such a request
    *     is only delayed, because a new one would begin with the first level and its delay.
+   * @param gate null if the levels pass none
    */
   CallPermit forRequest(
-      String node, Instant arrival, boolean isDecidedHere, FencerPosition position) {
+      String node,
+      Instant arrival,
+      boolean isDecidedHere,
+      FencerPosition position,
+      @Nullable LevelGate gate) {
     AtomicBoolean hasCalled = new AtomicBoolean();
     return new CallPermit() {
       @Override
       public boolean isOutdated() {
-        return !(hasCalled.getAndSet(true) && isDecidedHere) && rejects(node, arrival);
+        // Slots are far apart, and their gate waits after a pause by itself.
+        boolean isInSlot = gate != null && gate.replacesDelays();
+        return !isInSlot && !(hasCalled.getAndSet(true) && isDecidedHere) && rejects(node, arrival);
       }
 
       @Override
@@ -67,6 +77,11 @@ final class FencingPermit {
       @Override
       public boolean hasHeadStart() {
         return position == FencerPosition.ALONE_WITH_HEAD_START;
+      }
+
+      @Override
+      public Optional<LevelGate> gate() {
+        return Optional.ofNullable(gate);
       }
     };
   }

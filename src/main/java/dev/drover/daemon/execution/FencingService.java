@@ -1,5 +1,6 @@
 package dev.drover.daemon.execution;
 
+import dev.drover.controller.PairSlots;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
@@ -17,6 +18,8 @@ import dev.drover.fencing.FencingHistory;
 import dev.drover.fencing.FencingHistory.FencingHistoryEntry;
 import dev.drover.fencing.FencingRequest;
 import dev.drover.fencing.FencingResult;
+import dev.drover.fencing.LevelGate;
+import dev.drover.fencing.SlotGate;
 import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
 import dev.drover.fencing.agent.FenceAgentMetadataCache;
@@ -24,6 +27,8 @@ import dev.drover.fencing.device.DeviceExaminer;
 import dev.drover.fencing.device.DeviceRunner;
 import dev.drover.fencing.device.FencingDeviceResourceAgent;
 import dev.drover.fencing.device.TargetCheck;
+import dev.drover.fencing.slots.DeviceTimes;
+import dev.drover.fencing.slots.SlotTerms;
 import dev.drover.format.xml.AgentMetadataReader;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ValueParser;
@@ -46,6 +51,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Fences nodes with the fencing devices that are currently configured. */
 public final class FencingService implements AutoCloseable {
@@ -61,7 +67,7 @@ public final class FencingService implements AutoCloseable {
   }
 
   /** The time in which two members connect again after their network has returned. */
-  public static final Duration RECONNECT_TIME = Duration.ofSeconds(5);
+  public static final Duration RECONNECT_TIME = PairSlots.RECONNECT_TIME;
 
   private static final int MAX_HISTORY = 200;
 
@@ -76,6 +82,7 @@ public final class FencingService implements AutoCloseable {
   private final InstantSource monotonicClock;
   private final FencingPermit permit;
   private final RecentFencingAttempts recentAttempts;
+  private final PairGates gates;
 
   /**
    * The nodes that this member of a pair is fencing by its own decision, each with the mark of its
@@ -112,6 +119,7 @@ public final class FencingService implements AutoCloseable {
     runner =
         new DeviceRunner(
             agents, new FenceAgentMetadataCache(agents, AgentMetadataReader::read), waits);
+    gates = new PairGates(context, runner.queries(), timer);
     fencingExecutor =
         new FencingExecutor(
             context.node(),
@@ -171,6 +179,37 @@ public final class FencingService implements AutoCloseable {
       String requester,
       FencerPosition position,
       ResultListener listener) {
+    LevelGate gate = position == FencerPosition.CONNECTED ? gates.toMeasure(assignment) : null;
+    start(assignment, state, requester, position, gate, listener);
+  }
+
+  /** Returns the gate for all attempts to fence the lost partner of this member. */
+  public SlotGate newSlotGate(String node, SlotTerms terms, SlotGate.Surroundings surroundings) {
+    return gates.forSlots(node, terms, surroundings);
+  }
+
+  /** Fences the lost partner of this member, as soon as a gate admits a level. */
+  public void startFencingInSlots(
+      FencingAssignment assignment,
+      ClusterState state,
+      String requester,
+      SlotGate gate,
+      ResultListener listener) {
+    start(assignment, state, requester, FencerPosition.ALONE, gate, listener);
+  }
+
+  /** Returns and forgets how long the devices have taken for each member that was running. */
+  public Map<String, DeviceTimes> takeMeasurements() {
+    return gates.takeMeasurements();
+  }
+
+  private void start(
+      FencingAssignment assignment,
+      ClusterState state,
+      String requester,
+      FencerPosition position,
+      @Nullable LevelGate gate,
+      ResultListener listener) {
     Instant arrival = monotonicClock.instant();
     if (permit.rejects(assignment.target(), arrival)) {
       listener.fencingFinished(FencingResult.Certainty.FAILED, FencingExecutor.OUTDATED);
@@ -185,7 +224,7 @@ public final class FencingService implements AutoCloseable {
       ownTargets.put(assignment.target(), mark);
     }
     CallPermit callPermit =
-        permit.forRequest(assignment.target(), arrival, isDecidedHere, position);
+        permit.forRequest(assignment.target(), arrival, isDecidedHere, position, gate);
     var unused =
         recentAttempts
             .joinOrStart(assignment, () -> fencingExecutor.fence(request, callPermit))

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores when a worker node last reached a member, so that a restarted daemon knows how long its
- * node has been cut off.
+ * Stores when a node last reached a member, so that a restarted daemon knows how long its node has
+ * been cut off.
  *
  * <p>The file is not synced to disk, because a record of an earlier boot does not count. A disk
  * that hangs stops only the thread that writes.
@@ -38,7 +38,7 @@ public final class LastContactFile {
   private final AtomicReference<@Nullable Duration> unwrittenContact = new AtomicReference<>();
 
   /**
-   * Creates a view of the file in a node's data directory.
+   * Creates a view of the file in a directory of the node.
    *
    * @param machineBootId another id for each boot of the machine
    * @param uptime returns the time since that boot
@@ -59,7 +59,12 @@ public final class LastContactFile {
 
   /** Stores that a member is reachable now. Does not wait for the disk. */
   public void store() {
-    if (unwrittenContact.getAndSet(uptime.get()) == null) {
+    store(Duration.ZERO);
+  }
+
+  /** Stores that a member was reachable some time ago. Does not wait for the disk. */
+  public void store(Duration age) {
+    if (unwrittenContact.getAndSet(uptime.get().minus(age)) == null) {
       writer.execute(this::writeContact);
     }
   }

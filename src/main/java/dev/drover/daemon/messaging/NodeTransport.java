@@ -16,11 +16,13 @@ import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiConsumer;
@@ -137,6 +139,11 @@ public final class NodeTransport implements AutoCloseable {
   /** Returns how long ago the last heartbeat of a node arrived; zero if the node is unknown. */
   public Duration timeSinceHeartbeat(PeerIdentity node) {
     return heartbeats.timeSinceLastMessage(node);
+  }
+
+  /** Returns when this node and a member last heard each other, on the monotonic clock. */
+  public Optional<Instant> lastContactWith(String member) {
+    return heartbeats.lastContactWith(member);
   }
 
   /** Returns how long a node has been reachable without a gap; zero if it is unreachable. */

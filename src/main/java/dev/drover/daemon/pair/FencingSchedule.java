@@ -12,7 +12,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Finds the time at which this member of a pair may fence the other one. On the event loop only.
+ * Finds the time at which this member of a pair may fence a partner of release 0.7.0. On the event
+ * loop only.
  *
  * <p>{@link FencingTurns} assumes that both members notice a split together. A daemon that starts
  * during the split does not, so there are up to three rounds, one after the other:
@@ -29,14 +30,14 @@ import java.util.List;
  * <p>With the default periods and a delay of 15 s, a new daemon begins its delay after 56 s. A
  * member that yields waits 96 s after a crash of its partner, and 136 s after an orderly restart.
  */
-public final class FencingSchedule {
+final class FencingSchedule {
   private final NodeContext context;
   private final ReplicatedState replicatedState;
   private final Membership membership;
   private final DaemonRestarts restarts;
   private final Instant startedAt;
 
-  public FencingSchedule(
+  FencingSchedule(
       NodeContext context,
       ReplicatedState replicatedState,
       Membership membership,

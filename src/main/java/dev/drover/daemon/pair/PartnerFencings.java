@@ -1,12 +1,12 @@
 package dev.drover.daemon.pair;
 
-import dev.drover.controller.FencingTurns;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.FencerPosition;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.FencingAssignment;
 import dev.drover.recording.Decider;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import java.time.Duration;
@@ -23,7 +23,7 @@ final class PartnerFencings {
   private final ReplicatedState replicatedState;
   private final ClusterRules rules;
   private final FencingService fencingService;
-  private final FencingSchedule schedule;
+  private final PairSchedules schedules;
   private final Predicate<String> isPartner;
   private final Consumer<FencingRecord> onFailedFencing;
 
@@ -32,14 +32,14 @@ final class PartnerFencings {
       ReplicatedState replicatedState,
       ClusterRules rules,
       FencingService fencingService,
-      FencingSchedule schedule,
+      PairSchedules schedules,
       Predicate<String> isPartner,
       Consumer<FencingRecord> onFailedFencing) {
     this.context = context;
     this.replicatedState = replicatedState;
     this.rules = rules;
     this.fencingService = fencingService;
-    this.schedule = schedule;
+    this.schedules = schedules;
     this.isPartner = isPartner;
     this.onFailedFencing = onFailedFencing;
   }
@@ -62,54 +62,26 @@ final class PartnerFencings {
         peer,
         rules.planner(Decider.SURVIVOR),
         () -> replicatedState.current().state(),
-        replicatedState::appliedConfiguration,
-        // A member without a log fences nobody.
-        planned -> hasNoLog ? planned : schedule.findWait(peer, planned),
-        (assignment, lost, ended) ->
-            fencingService.startFencing(
-                assignment,
-                lost,
-                context.node(),
-                hasNoLog
-                    ? FencerPosition.CONNECTED
-                    : findPosition(peer, Duration.ofMillis(assignment.delayMs())),
-                ended),
+        hasNoLog ? this::fenceMemberWithoutLog : schedules.timingFor(peer),
         retryWhenReachable,
         onPoweredOff,
         onFailedFencing);
   }
 
-  /**
-   * Returns the position of this member, if it waits so long for its turn. With equal priorities it
-   * has no head start, because the other member does not wait.
-   */
-  private FencerPosition findPosition(String peer, Duration wait) {
-    FencingTurns turns = schedule.latestTurns(peer);
-    if (wait.isZero() || wait.compareTo(turns.offset()) > 0) {
-      return FencerPosition.ALONE;
-    }
-    ClusterState known = replicatedState.current().state();
-    boolean doesPeerYield =
-        TwoMemberFencing.findDelayedFencing(
-                context.node(), rules.planner(Decider.SURVIVOR), known, context.clock().instant())
-            .filter(ofThisMember -> turns.yields(ofThisMember.delay()))
-            .isPresent();
-    return doesPeerYield ? FencerPosition.ALONE_WITH_HEAD_START : FencerPosition.ALONE;
+  /** Such a member fences nobody. */
+  private Duration fenceMemberWithoutLog(
+      FencingAssignment planned, ClusterState state, FencingService.ResultListener ended) {
+    fencingService.startFencing(planned, state, context.node(), FencerPosition.CONNECTED, ended);
+    return Duration.ofMillis(planned.delayMs());
   }
 
-  /** Returns whether the other member would win a race of fencings by its priority. */
+  /** Returns whether the other member would win a race of fencings. */
   boolean isFavoured(String peer) {
-    ClusterState known = replicatedState.current().state();
-    return TwoMemberFencing.findDelayedFencing(
-            peer, rules.planner(Decider.SURVIVOR), known, context.clock().instant())
-        .isPresent();
+    return schedules.isFavoured(peer);
   }
 
   /** Returns whether this member would take its turn to fence a node before that node does. */
   boolean wouldFenceFirst(String node) {
-    return !node.equals(context.node())
-        && isPartner.test(node)
-        && schedule.latestTurns(node).areUsed()
-        && !isFavoured(node);
+    return !node.equals(context.node()) && isPartner.test(node) && schedules.comesBefore(node);
   }
 }

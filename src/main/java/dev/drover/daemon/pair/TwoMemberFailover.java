@@ -116,7 +116,7 @@ public final class TwoMemberFailover implements PairFailover {
       FencingService fencingService,
       NetworkCheck networkCheck,
       NodeProtocolVersions versions,
-      FencingSchedule schedule,
+      PairSchedules schedule,
       PausableLeadership leadership,
       Consumer<PeerIdentity> onAbsentMember,
       Consumer<FencingRecord> onFailedFencing,

@@ -4,16 +4,13 @@ import static dev.drover.model.status.Claim.Evidence.RUNNING;
 
 import dev.drover.controller.ClaimEnforcer;
 import dev.drover.controller.DecisionFailedException;
-import dev.drover.controller.FencingTurns;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
 import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.execution.FencingService;
 import dev.drover.fencing.FencingResult.Certainty;
-import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
@@ -23,13 +20,11 @@ import dev.drover.protocol.LeaderToken;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,13 +32,6 @@ import org.jspecify.annotations.Nullable;
  * Only then may this member continue alone. On the event loop only.
  */
 final class TwoMemberFencing {
-  /** Port: starts the fencing of a node. */
-  @FunctionalInterface
-  interface FencingStarter {
-    void fence(
-        FencingAssignment assignment, ClusterState state, FencingService.ResultListener ended);
-  }
-
   private static final Duration FIRST_RETRY_INTERVAL = Duration.ofSeconds(1);
   private static final Duration MAX_RETRY_INTERVAL = Duration.ofSeconds(16);
 
@@ -51,9 +39,7 @@ final class TwoMemberFencing {
   private final String peer;
   private final TransitionPlanner planner;
   private final Supplier<ClusterState> knownState;
-  private final Supplier<Configuration> committedConfiguration;
-  private final UnaryOperator<Duration> waitForTurn;
-  private final FencingStarter fencingStarter;
+  private final FencingTiming timing;
   private final Consumer<Runnable> retryWhenReachable;
   private final BiConsumer<String, String> onPoweredOff;
   private final Consumer<FencingRecord> onFailure;
@@ -75,8 +61,6 @@ final class TwoMemberFencing {
    *
    * @param knownState the last known state, in which the member is not lost yet. A member that
    *     keeps restarting still commits changes
-   * @param committedConfiguration the configuration that the other member has for certain
-   * @param waitForTurn lengthens the delay of the rules until it is this member's turn
    * @param retryWhenReachable runs the next attempt once this node reaches its network
    * @param onPoweredOff receives what the device has done, and how it is known that the member is
    *     off
@@ -87,9 +71,7 @@ final class TwoMemberFencing {
       String peer,
       TransitionPlanner planner,
       Supplier<ClusterState> knownState,
-      Supplier<Configuration> committedConfiguration,
-      UnaryOperator<Duration> waitForTurn,
-      FencingStarter fencingStarter,
+      FencingTiming timing,
       Consumer<Runnable> retryWhenReachable,
       BiConsumer<String, String> onPoweredOff,
       Consumer<FencingRecord> onFailure) {
@@ -97,9 +79,7 @@ final class TwoMemberFencing {
     this.peer = peer;
     this.planner = planner;
     this.knownState = knownState;
-    this.committedConfiguration = committedConfiguration;
-    this.waitForTurn = waitForTurn;
-    this.fencingStarter = fencingStarter;
+    this.timing = timing;
     this.retryWhenReachable = retryWhenReachable;
     this.onPoweredOff = onPoweredOff;
     this.onFailure = onFailure;
@@ -140,23 +120,6 @@ final class TwoMemberFencing {
     }
   }
 
-  /**
-   * Returns the delay on which the other member relies if it lacks the latest configuration.
-   * Without it, both would fence at once. That member may have the latest configuration after all,
-   * and wait by that. So a delay that no turns keep apart, such as a policy's, is longer by half.
-   */
-  private Optional<FencingActionDetails> findCommittedDelay() {
-    ClusterState known = knownState.get();
-    Configuration committed = committedConfiguration.get();
-    if (committed.equals(known.configuration())) {
-      return Optional.empty();
-    }
-    Instant now = context.clock().instant();
-    boolean hasTurns = FencingTurns.of(committed, List.of(context.node(), peer), now).areUsed();
-    return findDelayedFencing(peer, planner, new ClusterState(committed, known.status()), now)
-        .map(details -> hasTurns ? details : details.longerByHalf());
-  }
-
   /** Returns whether the member is being fenced, or will be again. */
   boolean isFencing() {
     return !isEnded && !fencingReason.isEmpty();
@@ -167,7 +130,6 @@ final class TwoMemberFencing {
     if (isEnded) {
       return;
     }
-    Optional<FencingActionDetails> committedDelay = findCommittedDelay();
     ClusterState state = stateWithPeerLost();
     Decision decision;
     try {
@@ -189,49 +151,41 @@ final class TwoMemberFencing {
     planner.adoptLastDecision(null);
     Action action = fencingAction.get();
     FencingActionDetails details = FencingActionDetails.of(action);
-    FencingActionDetails timing =
-        details.delay().isZero() ? committedDelay.orElse(details) : details;
     fencingReason = action.reason() == null ? "it is lost" : action.reason();
     context.logger().warn("fence %s: %s".formatted(peer, fencingReason));
-    Duration wait = waitForTurn.apply(timing.delay());
-    if (!wait.equals(timing.delay())) {
-      context
-          .logger()
-          .log(
-              "%s may be fencing this member too: its fencing waits %d s instead of %d s, unless it is off"
-                  .formatted(peer, wait.toSeconds(), timing.delay().toSeconds()));
-    }
     // Only devices can fence here: a watchdog counts only if a majority stops renewing its lease.
     String watchdogProblem =
         decision.executionPolicy().watchdogTimeout().isZero()
             ? ""
             : "; " + WatchdogFencingTimeout.quorumProblem(2);
-    notePeerThatCannotFence(wait, decision);
     isAttemptRunning = true;
-    fencingStarter.fence(
-        new FencingAssignment(
-                LeaderToken.NONE,
-                0,
-                peer,
-                details.action(),
-                timing.delay().toMillis(),
-                0,
-                decision.executionPolicy().fencingTimeout().toMillis(),
-                decision.executionPolicy().fencingLevels().get(peer))
-            .withSkippableDelay(timing.skippableDelay())
-            .postponedTo(wait)
-            .forOperatorRequest(RequestedFencing.id(knownState.get(), peer).orElse(null))
-            .forMember(context.node(), decision.executionPolicy().deviceAccess()),
-        state,
-        (certainty, reason) ->
-            context
-                .loop()
-                .execute(
-                    () ->
-                        fencingEnded(
-                            details.action(),
-                            certainty,
-                            certainty == Certainty.FAILED ? reason + watchdogProblem : reason)));
+    Duration wait =
+        timing.start(
+            new FencingAssignment(
+                    LeaderToken.NONE,
+                    0,
+                    peer,
+                    details.action(),
+                    details.delay().toMillis(),
+                    0,
+                    decision.executionPolicy().fencingTimeout().toMillis(),
+                    decision.executionPolicy().fencingLevels().get(peer))
+                .withSkippableDelay(details.skippableDelay())
+                .forOperatorRequest(RequestedFencing.id(knownState.get(), peer).orElse(null))
+                .forMember(context.node(), decision.executionPolicy().deviceAccess()),
+            state,
+            (certainty, reason) ->
+                context
+                    .loop()
+                    .execute(
+                        () ->
+                            fencingEnded(
+                                details.action(),
+                                certainty,
+                                certainty == Certainty.FAILED
+                                    ? reason + watchdogProblem
+                                    : reason)));
+    notePeerThatCannotFence(wait, decision);
   }
 
   /**
@@ -275,6 +229,7 @@ final class TwoMemberFencing {
     if (onCancelled != null && certainty != Certainty.SUCCEEDED) {
       cancel(onCancelled);
     } else if (certainty == Certainty.ISOLATED) {
+      timing.end();
       // A member that still has power may continue alone as well, and then the logs diverge.
       context
           .logger()
@@ -282,7 +237,7 @@ final class TwoMemberFencing {
               "this member does not continue alone: `%s` still has power, because its fencing only isolates it (%s)%nhint: power it off, and run `drover stonith confirm --it-is-off %s`"
                   .formatted(peer, reason, peer));
     } else if (!hasFailed) {
-      isEnded = true;
+      end();
       onPoweredOff.accept(
           action, "fencing %s done: %s; because %s".formatted(peer, reason, fencingReason));
     } else {
@@ -306,7 +261,7 @@ final class TwoMemberFencing {
   void cancel(Runnable whenCancelled) {
     onCancelled = whenCancelled;
     if (!isAttemptRunning) {
-      isEnded = true;
+      end();
       whenCancelled.run();
     }
   }
@@ -331,5 +286,6 @@ final class TwoMemberFencing {
   /** Starts no further attempt, and ignores the result of the present one. */
   void end() {
     isEnded = true;
+    timing.end();
   }
 }

@@ -175,7 +175,7 @@ public final class DeviceRunner {
                 FenceAgentResult.notStarted(
                     "the device was busy with other actions until the timeout"));
           }
-          if (!control.mayStart().getAsBoolean()) {
+          if (control.interruption().isDone() || !control.mayStart().getAsBoolean()) {
             deviceQueues.release(device);
             return CompletableFuture.completedFuture(
                 FenceAgentResult.notStarted("the request was cancelled"));
@@ -217,6 +217,7 @@ public final class DeviceRunner {
                         Duration remaining = deadline.minus(timer.now());
                         return remaining.isNegative()
                                 || remaining.isZero()
+                                || control.interruption().isDone()
                                 || !control.mayRetry().getAsBoolean()
                             ? CompletableFuture.completedFuture(result)
                             : runWithRetries(

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param warnings why the cluster's rules are not used; usually empty
  * @param problems what is wrong, the worst first
  * @param stoppedResources why resources do not run that should
+ * @param pair null unless two members have agreed which of them is favoured
  */
 public record ClusterStatusData(
     String cluster,
@@ -54,7 +55,8 @@ public record ClusterStatusData(
     List<DaemonState> daemons,
     List<String> warnings,
     List<ClusterProblem> problems,
-    List<StoppedResource> stoppedResources) {
+    List<StoppedResource> stoppedResources,
+    @Nullable PairTakeover pair) {
   public ClusterStatusData {
     failedOperations = List.copyOf(failedOperations);
     failCounts = List.copyOf(failCounts);

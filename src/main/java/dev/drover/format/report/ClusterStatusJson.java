@@ -64,6 +64,10 @@ public final class ClusterStatusJson {
     json.writeTexts("unlisted", data.votes().unlisted());
     json.writeTexts("withoutVote", data.votes().withoutVote());
     json.endObject();
+    PairTakeover pair = data.pair();
+    if (pair != null) {
+      pair.writeTo(json);
+    }
     writeTime("updated", data.updated());
     writeTime("changed", data.changed());
     json.writeText("changedBy", data.changedBy());

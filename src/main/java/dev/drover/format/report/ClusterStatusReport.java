@@ -76,6 +76,8 @@ public final class ClusterStatusReport {
     report.writeSection(StoppedResourceReport.of(data.stoppedResources()));
     report.writeList(
         "Health Checks", CheckStateReport.lines(data.checks(), details.contains(Detail.CHECKS)));
+    PairTakeover pair = data.pair();
+    report.writeList("Takeover", pair == null ? List.of() : pair.lines());
     report.writeList("Left Running", LeftRunningReport.lines(data.assessment()));
     if (details.contains(Detail.FAILURES)) {
       report.writeFailCounts();

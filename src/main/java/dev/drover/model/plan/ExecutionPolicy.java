@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the limits and timeouts for carrying out a transition.
@@ -25,6 +26,8 @@ import java.util.Set;
  * @param watchdogFallbacks the names of the nodes whose watchdog is the level after these
  * @param deviceAccess which fencing devices each node may use
  * @param timedWaits the times that the rules wait for
+ * @param favouredMember the member of a pair that is to survive a split; null if the rules name
+ *     none
  */
 public record ExecutionPolicy(
     Map<ExecutionLimitKind, Integer> limits,
@@ -38,7 +41,8 @@ public record ExecutionPolicy(
     Map<String, List<List<String>>> fencingLevels,
     Set<String> watchdogFallbacks,
     FencingDeviceAccess deviceAccess,
-    TimedWaits timedWaits) {
+    TimedWaits timedWaits,
+    @Nullable String favouredMember) {
   /** The policy without any limit or timeout. */
   public static final ExecutionPolicy UNLIMITED =
       new ExecutionPolicy(
@@ -53,7 +57,8 @@ public record ExecutionPolicy(
           Map.of(),
           Set.of(),
           FencingDeviceAccess.UNRESTRICTED,
-          TimedWaits.NONE);
+          TimedWaits.NONE,
+          null);
 
   /** Returns a copy with other waits. */
   public ExecutionPolicy withTimedWaits(TimedWaits waits) {
@@ -69,7 +74,8 @@ public record ExecutionPolicy(
         fencingLevels,
         watchdogFallbacks,
         deviceAccess,
-        waits);
+        waits,
+        favouredMember);
   }
 
   /** Returns a limit; the largest integer if there is none. */

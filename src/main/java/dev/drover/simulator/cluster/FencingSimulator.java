@@ -3,11 +3,13 @@ package dev.drover.simulator.cluster;
 import static dev.drover.simulator.fencing.SimulatedDevices.SWITCH_DURATION;
 
 import dev.drover.controller.ClusterController;
+import dev.drover.controller.PairSlots;
 import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
 import dev.drover.fencing.FencingRequest;
 import dev.drover.fencing.FencingResult;
+import dev.drover.fencing.slots.SlotPlan;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.FencingTargetOptions;
@@ -79,15 +81,19 @@ final class FencingSimulator {
 
   private final Map<String, SimulatedTimer.Task> resets = new HashMap<>();
 
+  /** When a member of a pair began to fence the other one. Its slots count from then. */
+  private Instant firstAttempt;
+
   FencingSimulator(SimulatedWorld world, Partition partition, ClusterController controller) {
     this.world = world;
     this.machines = world.machines();
     this.partition = partition;
     this.controller = controller;
+    this.firstAttempt = machines.clock();
   }
 
   void start(StartedAction planned, FencingAssignment assignment) {
-    Outcome outcome = findOutcome(planned, world.pair().inTurn(partition, assignment));
+    Outcome outcome = findOutcome(planned, assignment);
     StartedAction started = planned.withFencingDelay(outcome.waited);
     Instant switchTime = machines.clock().plus(outcome.duration).minus(SWITCH_DURATION);
     SimulatedTimer.Task end =
@@ -115,6 +121,9 @@ final class FencingSimulator {
             ? world.faults()::healthOf
             : device -> SimulatedDevices.Health.FAILS;
     var devices = new SimulatedDevices(request, health, machines.machine(target).hasPower());
+    if (request.action().isFencing()) {
+      keepToSlots(devices, assignment, policy);
+    }
     FencingResult result = devices.fence(partition.state(), machines.clock()).orElse(null);
     WatchdogFencingTimeout watchdog =
         WatchdogFencingTimeout.of(target, world.watchdogResetMs(target), policy.watchdogTimeout())
@@ -140,6 +149,22 @@ final class FencingSimulator {
         request.action().isFencing() ? Ending.FAILED : Ending.SUCCEEDED,
         Duration.ZERO,
         Duration.ZERO);
+  }
+
+  /** Lets a member of a pair wait for its slot, as if the two had agreed just before the loss. */
+  private void keepToSlots(
+      SimulatedDevices devices, FencingAssignment assignment, ExecutionPolicy policy) {
+    List<String> rivals = world.pair().findRivals(partition, assignment.target());
+    if (rivals.isEmpty()) {
+      return;
+    }
+    if (assignment.previousFailures() == 0) {
+      firstAttempt = machines.clock();
+    }
+    long timeMs = Duration.between(firstAttempt, machines.clock()).toMillis();
+    PairSlots slots = new PairSlots(partition.state(), rivals, machines.clock());
+    SlotPlan plan = slots.goal(policy.favouredMember(), 0, Duration.ZERO);
+    devices.useSlots(slots.terms(plan, assignment, 0, Duration.ZERO, Duration.ZERO), timeMs);
   }
 
   private Ending endingOf(FencingResult result) {

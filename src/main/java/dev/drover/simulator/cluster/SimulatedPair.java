@@ -1,6 +1,5 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.controller.FencingTurns;
 import dev.drover.controller.PairSituation;
 import dev.drover.controller.PairSituation.Circumstance;
 import dev.drover.controller.gate.LostChanges;
@@ -15,10 +14,8 @@ import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
-import dev.drover.protocol.FencingAssignment;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
 import dev.drover.state.OperationHistoryWriter.HistoryEntry;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -154,22 +151,14 @@ public final class SimulatedPair {
     }
   }
 
-  /** Returns a fencing with the delay that keeps it apart from that by the other member. */
-  FencingAssignment inTurn(Partition partition, FencingAssignment assignment) {
-    String target = assignment.target();
-
-    if (!members.contains(target)
-        || !isAlone(partition.members())
-        || partition.contains(target)
-        || partnerOf(target).equals(soleVoter)) {
-      return assignment;
-    }
-    FencingTurns turns =
-        FencingTurns.of(partition.state().configuration(), members, world.machines().clock());
-    return assignment.postponedTo(
-        turns.waitOf(
-            FencingTurns.isFirst(partnerOf(target), target),
-            Duration.ofMillis(assignment.delayMs())));
+  /** Returns both members if the target of a fencing may be fencing too; otherwise none. */
+  List<String> findRivals(Partition partition, String target) {
+    boolean isRace =
+        members.contains(target)
+            && isAlone(partition.members())
+            && !partition.contains(target)
+            && !partnerOf(target).equals(soleVoter);
+    return isRace ? members : List.of();
   }
 
   /** Handles fencing that has succeeded, but has left the node its power. */

@@ -5,6 +5,7 @@ import dev.drover.devices.FencingDevice;
 import dev.drover.devices.FencingDeviceReader.ParsedDevice;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.executor.process.TaskTimer;
+import dev.drover.fencing.CallPermit;
 import dev.drover.fencing.FencingExecutor;
 import dev.drover.fencing.FencingExecutor.FencingConfiguration;
 import dev.drover.fencing.FencingHistory;
@@ -16,6 +17,7 @@ import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
 import dev.drover.fencing.agent.FenceAgentMetadataCache;
 import dev.drover.fencing.device.DeviceRunner;
 import dev.drover.fencing.device.TargetCheck;
+import dev.drover.fencing.slots.SlotTerms;
 import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.AgentMetadata.Action;
 import dev.drover.model.config.FencingTargetOptions;
@@ -61,6 +63,7 @@ public final class SimulatedDevices implements FenceAgent, TaskTimer {
   private final FencingRequest request;
   private final Function<String, Health> health;
   private final boolean hasPower;
+  private @Nullable SimulatedSlots slots;
   private Duration now = Duration.ZERO;
   private @Nullable Duration waited;
   private @Nullable Duration switchedAfter;
@@ -76,6 +79,15 @@ public final class SimulatedDevices implements FenceAgent, TaskTimer {
     this.request = request;
     this.health = health;
     this.hasPower = hasPower;
+  }
+
+  /**
+   * Lets the request wait for a slot, in place of its delays.
+   *
+   * @param timeMs the time of the request, as the timetable counts
+   */
+  public void useSlots(SlotTerms terms, long timeMs) {
+    slots = new SimulatedSlots(terms, timeMs, this);
   }
 
   /**
@@ -107,7 +119,9 @@ public final class SimulatedDevices implements FenceAgent, TaskTimer {
             : await(
                 executor.hasDeviceFor(
                     request.node(), request.excludedDevices(), request.timeout()));
-    return hasDevice ? Optional.of(await(executor.fence(request))) : Optional.empty();
+    CallPermit permit =
+        slots == null ? () -> false : slots.permit(request.node(), runner.queries());
+    return hasDevice ? Optional.of(await(executor.fence(request, permit))) : Optional.empty();
   }
 
   private <T> T await(CompletableFuture<T> result) {
@@ -124,7 +138,9 @@ public final class SimulatedDevices implements FenceAgent, TaskTimer {
             .anyMatch(each -> each.id().equals(device));
     Map<String, String> flags = Map.of("automatic", Boolean.toString(isolates));
     List<Action> actions =
-        Stream.of("on", "off", "reboot", "status").map(name -> new Action(name, flags)).toList();
+        Stream.of("on", "off", "reboot", "status", "monitor")
+            .map(name -> new Action(name, flags))
+            .toList();
     return new AgentMetadata("", "", "", List.of(), actions);
   }
 
@@ -138,7 +154,8 @@ public final class SimulatedDevices implements FenceAgent, TaskTimer {
       return exit(Duration.ZERO, device.agent().contains("/") ? 1 : 0, "");
     }
     Health state = health.apply(device.id());
-    if (!is.test(FenceAgentAction.LIST) && !is.test(FenceAgentAction.STATUS)) {
+    if (Stream.of(FenceAgentAction.LIST, FenceAgentAction.STATUS, FenceAgentAction.MONITOR)
+        .noneMatch(is)) {
       noteSwitch(device, state);
     }
     if (state != Health.WORKS) {
@@ -148,14 +165,14 @@ public final class SimulatedDevices implements FenceAgent, TaskTimer {
     } else if (is.test(FenceAgentAction.STATUS)) {
       return exit(Duration.ZERO, hasPower ? 0 : STATUS_OFF, "");
     }
-    return exit(SWITCH_DURATION, 0, "");
+    return exit(is.test(FenceAgentAction.MONITOR) ? Duration.ZERO : SWITCH_DURATION, 0, "");
   }
 
   private void noteSwitch(FencingDevice device, Health state) {
     if (waited == null) {
       // Questions that a device does not answer take time too, but are no delay.
       Duration delays = request.delay().plus(device.options().delay().shortestFor(request.node()));
-      waited = Collections.min(List.of(now, delays));
+      waited = slots == null ? Collections.min(List.of(now, delays)) : now;
     }
     if (switchedAfter == null && state == Health.WORKS) {
       switchedAfter = now;

@@ -310,10 +310,9 @@ class MigrateCommandTest {
     String nodes = NODE_A + "node {;ring0_addr: b;}";
     String device = "device {;net {;host: q;};}";
     assertThat(prepare(fenced, nodes, device, "--dry-run --witness w=other"))
-        .contains("install Drover on other")
-        .doesNotContain("[fencing-race]");
+        .contains("install Drover on other");
     assertThat(prepare(fenced, nodes, device, "--dry-run --witness none"))
-        .contains("no witness replaces it", "[fencing-race]", "add `-f shop/cluster.yaml`")
+        .contains("no witness replaces it", "add `-f shop/cluster.yaml`")
         .doesNotContain("install Drover");
     assertThat(prepare(PAIR, "", "", "--dry-run --address a=10.1.1.1"))
         .contains("the name of b is its address")

@@ -38,7 +38,8 @@ class ConcurrencyLimitsTest {
             Map.of(),
             Set.of(),
             FencingDeviceAccess.UNRESTRICTED,
-            TimedWaits.NONE));
+            TimedWaits.NONE,
+            null));
   }
 
   private static Action action(ExecutorKind kind, String task, String node) {

@@ -76,7 +76,8 @@ class RulesComparisonTest {
             Map.of("a", List.of(devices)),
             Set.of(),
             FencingDeviceAccess.UNRESTRICTED,
-            TimedWaits.NONE);
+            TimedWaits.NONE,
+            null);
     Decision decision =
         new Decision(
             new ClusterAssessment(

@@ -1,5 +1,8 @@
 package dev.drover.daemon.simulation;
 
+import java.util.function.Function;
+import java.util.HashSet;
+import java.util.Set;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
@@ -74,6 +77,15 @@ public final class PowerSwitch {
   /** The extra time from the effect of such a call to its result. */
   public Duration resultDelay = Duration.ZERO;
 
+  /** The further time that each command takes, by the agent's action. */
+  public Function<String, Duration> commandTime = action -> Duration.ZERO;
+
+  /** Whether the agent lacks the action {@code status}. Set it before the first configuration. */
+  public boolean lacksStatus;
+
+  /** The values of the parameter {@code ip} at which no device answers. */
+  public final Set<String> deadAddresses = new HashSet<>();
+
   private final SimulatedCluster cluster;
   private final VirtualTime time;
 
@@ -87,6 +99,7 @@ public final class PowerSwitch {
       metadataReaders.add(caller.machine.name);
       String metadata =
           isStorageOnly ? METADATA.replace("<action name=\"reboot\"/>", "") : METADATA;
+      metadata = lacksStatus ? metadata.replace("<action name=\"status\"/>", "") : metadata;
       return CompletableFuture.completedFuture(
           new FenceAgentResult(EndKind.EXITED, 0, "", metadata, Duration.ZERO));
     }
@@ -128,6 +141,8 @@ public final class PowerSwitch {
       boolean retries = cluster.setup.has(Setup.Feature.RETRYING_DEVICE);
       if (!retries && !reachesDevice()) {
         behaviour = Behaviour.FAILS;
+      } else if (deadAddresses.contains(call.parameters().get("ip"))) {
+        behaviour = Behaviour.HANGS;
       } else if (!faults.isEmpty()) {
         behaviour = faults.get(faults.size() - 1);
       }
@@ -153,7 +168,7 @@ public final class PowerSwitch {
             delays
                 .between(100, 1_500)
                 .plus(isFencing ? actionDelay : Duration.ZERO)
-                .plus(slowness()),
+                .plus(slowness(call)),
             this::actAtOnce);
       }
       return result;
@@ -188,6 +203,7 @@ public final class PowerSwitch {
           cutPower();
           restorePower();
         }
+        turnOnIfAsked();
         answer();
       }
     }
@@ -195,7 +211,7 @@ public final class PowerSwitch {
     /** Sends one command, and repeats it while the device cannot be reached. */
     private void send(Runnable whenCarriedOut) {
       long deadline = time.millis() + RETRY_MILLIS;
-      time.after(delays.between(50, 400).plus(slowness()), () -> send(whenCarriedOut, deadline));
+      time.after(delays.between(50, 400).plus(slowness(call)), () -> send(whenCarriedOut, deadline));
     }
 
     private void send(Runnable whenCarriedOut, long deadline) {
@@ -217,6 +233,7 @@ public final class PowerSwitch {
 
     private void continueAfterStatus() {
       if (!isFencing) {
+        turnOnIfAsked();
         answer();
         return;
       }
@@ -245,6 +262,16 @@ public final class PowerSwitch {
 
     private void restorePower() {
       if (isReboot && !leavesOff && !cluster.faults.hasNoPowerSupply(target)) {
+        cluster.machine(target).reset();
+      }
+    }
+
+    private void turnOnIfAsked() {
+      if (call.actionName().equals("on")
+          && !isStorageOnly
+          && !leavesOff
+          && !cluster.machine(target).isOn()
+          && !cluster.faults.hasNoPowerSupply(target)) {
         cluster.machine(target).reset();
       }
     }
@@ -279,7 +306,8 @@ public final class PowerSwitch {
     return lacksDelay ? Duration.ZERO : LATENCY;
   }
 
-  private Duration slowness() {
-    return slowdowns.stream().max(Duration::compareTo).orElse(Duration.ZERO);
+  private Duration slowness(FenceAgentCall call) {
+    Duration ofFaults = slowdowns.stream().max(Duration::compareTo).orElse(Duration.ZERO);
+    return ofFaults.plus(commandTime.apply(call.actionName()));
   }
 }

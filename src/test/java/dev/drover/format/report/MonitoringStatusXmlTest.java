@@ -99,7 +99,7 @@ class MonitoringStatusXmlTest {
             List.of(),
             List.of(),
             List.of(),
-            List.of());
+            List.of(), null);
     Secrets secrets =
         Secrets.of(
             cluster.configuration(),

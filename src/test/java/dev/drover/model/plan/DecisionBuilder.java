@@ -30,7 +30,8 @@ public final class DecisionBuilder {
           Map.of(),
           Set.of(),
           FencingDeviceAccess.UNRESTRICTED,
-          TimedWaits.NONE);
+          TimedWaits.NONE,
+          null);
 
   private final List<NodeAssessment> nodes = new ArrayList<>();
   private final List<ResourceAssessment> resources = new ArrayList<>();

@@ -1,5 +1,8 @@
 package dev.drover.daemon.command.reports;
 
+import dev.drover.format.report.PairTakeover;
+import dev.drover.daemon.execution.FencingService;
+import dev.drover.controller.PairSlots;
 import dev.drover.analysis.diagnosis.ClusterProblemFinder;
 import dev.drover.analysis.diagnosis.RunningMachines;
 import dev.drover.analysis.observation.ClusterObservation;
@@ -228,6 +231,7 @@ public final class StatusReporter {
     Function<Decision, DecisionExplanation> explain = explainer(now);
     List<DaemonState> daemons = daemons(command);
     List<String> warnings = warnings();
+    PairTakeover pair = activeLeader == null ? null : findTakeover(state, now);
     return machines -> {
       Decision decision = decide.get().decision();
       ClusterObservation observation =
@@ -261,8 +265,17 @@ public final class StatusReporter {
           machines.addTo(ClusterProblemFinder.find(observation)).stream()
               .map(observation.hosts()::applyTo)
               .toList(),
-          inWordsFor(command, explain.apply(decision)).stoppedResources());
+          inWordsFor(command, explain.apply(decision)).stoppedResources(), pair);
     };
+  }
+
+  private @Nullable PairTakeover findTakeover(ClusterState state, Instant now) {
+    List<String> members = context.site().memberNames();
+    boolean fencesInPair =
+        members.size() == 2
+            && dependencies.failover().isTwoMemberCluster()
+            && FencingService.isEnabled(state.configuration(), now);
+    return fencesInPair ? new PairSlots(state, members, now).describe().orElse(null) : null;
   }
 
   /** The stop of a resource that a file omits waits for a file that has it again. */

@@ -1,0 +1,17 @@
+scenario: split-favours-the-priority
+about: One service with a priority outweighs two without.
+cluster:
+  nodes: [node1, node2]
+  witnesses: []
+  resources:
+    - {primitive: web, agent: "systemd:web", options: {priority: 10}}
+    - {group: tools, members: [{primitive: cache, agent: "systemd:cache"}, {primitive: search, agent: "systemd:search"}]}
+    - {primitive: fence-node1, agent: "stonith:fence_ipmilan", parameters: {ip: 192.0.2.101, pcmk_host_list: node1}}
+    - {primitive: fence-node2, agent: "stonith:fence_ipmilan", parameters: {ip: 192.0.2.102, pcmk_host_list: node2}}
+  constraints:
+    - {locate: web, on: node2, score: 50}
+    - {locate: tools, on: node1, score: 50}
+steps:
+  - then: [{runs: web, on: node2}]
+  - when: [{network: {splits: [[node1], [node2]]}}]
+    then: [{never: fence node2}, {happens: fence node1}, {runs: web, on: node2}]

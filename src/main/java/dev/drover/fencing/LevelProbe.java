@@ -1,0 +1,78 @@
+package dev.drover.fencing;
+
+import dev.drover.devices.FencingDevice;
+import dev.drover.fencing.device.PowerAnswer;
+import dev.drover.fencing.device.PowerAnswer.Kind;
+import dev.drover.fencing.device.PowerStatusQueries;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Asks the devices of a level for a node's power status. Where that is missing or broken, their
+ * monitor still shows whether they can be reached. One query runs at a time.
+ */
+final class LevelProbe {
+  /** A status is broken if it fails this often although the device's monitor succeeds. */
+  private static final int MAX_STATUS_FAILURES = 2;
+
+  /** The limit for a device without {@code pcmk_monitor_timeout}. */
+  private static final Duration MONITOR_TIMEOUT = Duration.ofSeconds(60);
+
+  private final PowerStatusQueries queries;
+  private final List<FencingDevice> level;
+  private final String node;
+  private volatile int statusFailures;
+  private volatile boolean hasStatusFailed;
+  private volatile boolean isSeenOn;
+
+  LevelProbe(PowerStatusQueries queries, List<FencingDevice> level, String node) {
+    this.queries = queries;
+    this.level = level;
+    this.node = node;
+  }
+
+  /** Whether the latest query was a status, and has shown that the node has power. */
+  boolean isSeenOn() {
+    return isSeenOn;
+  }
+
+  /** The answer is {@link Kind#UNSUPPORTED} if the devices cannot be asked at all. */
+  CompletableFuture<PowerAnswer> ask() {
+    if (hasStatusFailed || statusFailures >= MAX_STATUS_FAILURES) {
+      return askMonitor();
+    }
+    return queries.askStatus(level, node).thenCompose(this::statusReceived);
+  }
+
+  private CompletableFuture<PowerAnswer> statusReceived(PowerAnswer answer) {
+    if (answer.kind() != Kind.INTERRUPTED) {
+      isSeenOn = answer.kind() == Kind.ON;
+    }
+    hasStatusFailed = answer.kind() == Kind.SILENT;
+    if (answer.kind() == Kind.ON || answer.kind() == Kind.OFF) {
+      statusFailures = 0;
+    }
+    return answer.kind() == Kind.UNSUPPORTED
+        ? askMonitor()
+        : CompletableFuture.completedFuture(answer);
+  }
+
+  private CompletableFuture<PowerAnswer> askMonitor() {
+    return queries.askMonitor(level, MONITOR_TIMEOUT).thenApply(this::monitorReceived);
+  }
+
+  private PowerAnswer monitorReceived(PowerAnswer answer) {
+    if (answer.kind() == Kind.SILENT) {
+      statusFailures = 0;
+    } else if (answer.kind() != Kind.INTERRUPTED && hasStatusFailed) {
+      statusFailures++;
+    }
+    hasStatusFailed &= answer.kind() == Kind.INTERRUPTED;
+    return answer;
+  }
+
+  void cancel() {
+    level.forEach(queries::cancel);
+  }
+}
