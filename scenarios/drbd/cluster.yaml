@@ -5,7 +5,6 @@ cluster: drbd
 
 options:
   fencing-action: "off"
-  priority-fencing-delay: 15s
   x-suppress-fencing-shares-power:
     The example has only IPMI. Give each machine two power supplies, or add a switched outlet as a second fencing level.
   x-suppress-failures-never-expire:

@@ -2,7 +2,6 @@
 #
 # A peer signs on one machine, and a citizen follows the chain on the other. Both use the machine's one chain database.
 cluster: validator
-options: {priority-fencing-delay: 15s, priority-fencing-power-check: true}
 defaults:
   resource: {resource-stickiness: 100, migration-threshold: 2, failure-timeout: 10min, x-drover-retry-after: 0}
 nodes: [node1, node2]

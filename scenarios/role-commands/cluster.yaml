@@ -2,7 +2,6 @@
 #
 # A validator runs on both machines, and only the promoted one has the signing identity. The check is written for CometBFT.
 cluster: validator
-options: {priority-fencing-delay: 15s, priority-fencing-power-check: true}
 nodes: [pcmk1, pcmk2]
 resources:
   - clone: validators

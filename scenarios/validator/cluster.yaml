@@ -4,12 +4,6 @@
 # database current. To write such a file for your own machines, see docs/validator.md.
 cluster: validators
 
-options:
-  # After a network split, the node with the validator survives, because the other one waits before it fences.
-  priority-fencing-delay: 15s
-  # That wait ends early if the power switch reports that the machine is off.
-  priority-fencing-power-check: true
-
 defaults:
   resource: {resource-stickiness: 100, migration-threshold: 3, failure-timeout: 1h}
 

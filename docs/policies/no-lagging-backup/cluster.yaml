@@ -7,10 +7,6 @@
 cluster: validator
 
 options:
-  # If the two nodes lose their connection, the one that runs Peer fences the other one first.
-  priority-fencing-delay: 15s
-  # The backup does not wait that long if the active machine has no power.
-  priority-fencing-power-check: true
   x-suppress-fencing-shares-power:
     The example has only IPMI. Give each machine two power supplies, or add a switched outlet as a second fencing level.
   x-suppress-stop-timeout-too-short: A service that does not stop within 20 s is fenced, so that the backup signs sooner.

@@ -5,10 +5,8 @@
 cluster: validators
 
 options:
-  # If the two nodes lose contact, the one with the service survives, because the other one waits before it fences.
-  priority-fencing-delay: 15s
-  # The backup does not wait that long if the active machine has no power.
-  priority-fencing-power-check: true
+  # A lost node is turned off before its services start elsewhere.
+  fencing-enabled: true
   x-suppress-fencing-shares-power:
     A machine has only its management controller. Give it two power supplies, or add a switched outlet as a second fencing level.
 

@@ -1,7 +1,5 @@
 package dev.drover.controller;
 
-import dev.drover.format.report.PairTakeover;
-import java.util.Optional;
 import dev.drover.devices.FencingDevice;
 import dev.drover.devices.FencingDeviceReader.ParsedDevice;
 import dev.drover.fencing.slots.FencingSlot;
@@ -9,6 +7,7 @@ import dev.drover.fencing.slots.MeasuredTimes;
 import dev.drover.fencing.slots.SlotPlan;
 import dev.drover.fencing.slots.SlotTerms;
 import dev.drover.fencing.slots.SlotTimetable;
+import dev.drover.format.report.PairTakeover;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.status.ClusterState;
@@ -20,6 +19,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -16,13 +16,20 @@ final class LevelProbe {
   /** A status is broken if it fails this often although the device's monitor succeeds. */
   private static final int MAX_STATUS_FAILURES = 2;
 
-  /** The limit for a device without {@code pcmk_monitor_timeout}. */
-  private static final Duration MONITOR_TIMEOUT = Duration.ofSeconds(60);
+  /**
+   * The limits for a device without {@code pcmk_monitor_timeout}. A monitor that hangs hides that
+   * the device works again, so only every fourth may take as long as the slowest devices need.
+   */
+  private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(10);
+
+  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(60);
+  private static final int FAILURES_BEFORE_LONG_TIMEOUT = 3;
 
   private final PowerStatusQueries queries;
   private final List<FencingDevice> level;
   private final String node;
   private volatile int statusFailures;
+  private volatile int monitorFailures;
   private volatile boolean hasStatusFailed;
   private volatile boolean isSeenOn;
 
@@ -59,12 +66,16 @@ final class LevelProbe {
   }
 
   private CompletableFuture<PowerAnswer> askMonitor() {
-    return queries.askMonitor(level, MONITOR_TIMEOUT).thenApply(this::monitorReceived);
+    boolean isPatient = monitorFailures == FAILURES_BEFORE_LONG_TIMEOUT;
+    return queries
+        .askMonitor(level, isPatient ? LONG_TIMEOUT : USUAL_TIMEOUT)
+        .thenApply(this::monitorReceived);
   }
 
   private PowerAnswer monitorReceived(PowerAnswer answer) {
     if (answer.kind() == Kind.SILENT) {
       statusFailures = 0;
+      monitorFailures = (monitorFailures + 1) % (FAILURES_BEFORE_LONG_TIMEOUT + 1);
     } else if (answer.kind() != Kind.INTERRUPTED && hasStatusFailed) {
       statusFailures++;
     }

@@ -1,10 +1,10 @@
 package dev.drover.takeover;
 
-import dev.drover.fencing.slots.FencingSlot;
-import dev.drover.fencing.slots.SlotPlan;
 import static dev.drover.takeover.Design.COMPLETE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.fencing.slots.FencingSlot;
+import dev.drover.fencing.slots.SlotPlan;
 import dev.drover.takeover.Agreement.Goal;
 import java.util.ArrayList;
 import java.util.List;

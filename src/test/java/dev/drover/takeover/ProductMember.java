@@ -11,8 +11,11 @@ import java.util.List;
  * @param time of the next tick, as the timetable counts
  * @param queryAge of the running query, or else zero
  */
-record ProductMember(int time, Timetable timetable, SlotWait step, int queryAge, boolean isAsking, boolean hasStatus)
+record ProductMember(
+    int time, Timetable timetable, SlotWait step, int queryAge, boolean isAsking, boolean hasStatus)
     implements Member {
+  private static final int SPREAD = 0x9E3779B1;
+
   static ProductMember atLoss(Timetable timetable, boolean hasStatus) {
     return begin(timetable, hasStatus, 0, 0);
   }
@@ -46,12 +49,28 @@ record ProductMember(int time, Timetable timetable, SlotWait step, int queryAge,
     return switch (event) {
       case TICK -> tick(true);
       case TICK_WITHOUT_NETWORK -> tick(false);
-      case DEVICE_ANSWERED -> Reaction.of(after(new SlotEvent.Answered(millis(queryAge + 1), false)));
+      case DEVICE_ANSWERED ->
+          Reaction.of(after(new SlotEvent.Answered(millis(queryAge + 1), false)));
       case PARTNER_IS_OFF -> Reaction.of(after(new SlotEvent.Answered(millis(queryAge + 1), true)));
       case QUERY_FAILED -> Reaction.of(after(new SlotEvent.QueryFailed(millis(time))));
       case CALL_SUCCEEDED -> Reaction.of(after(new SlotEvent.CallEnded()), Effect.TAKE_OVER);
       case CALL_FAILED -> Reaction.of(after(new SlotEvent.CallEnded()));
     };
+  }
+
+  /** The usual hash lets the times of the two members cancel each other out. */
+  @Override
+  public int hashCode() {
+    return Integer.rotateLeft((step.hashCode() + time * SPREAD) * SPREAD, time);
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof ProductMember that
+        && time == that.time
+        && queryAge == that.queryAge
+        && isAsking == that.isAsking
+        && step.equals(that.step);
   }
 
   private ProductMember after(SlotEvent event) {

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests that the daemon's step does no harm, wherever in a change of the plan the contact is
- * lost. The output has the number of states of each search.
+ * Tests that the daemon's step does no harm, wherever in a change of the plan the contact is lost.
+ * The output has the number of states of each search.
  */
 @Tag(TestLevel.SWEEPS)
 class SlotModelTest {
@@ -50,8 +50,7 @@ class SlotModelTest {
   void noFaultOnTheBridgeDoesHarm() {
     Scene scene = SPLIT.with(Turns.WITHOUT_DELAY);
 
-    verify(
-        PRODUCT, scene.withOneOf(Fault.FAILED_CALL, Fault.HUNG_AGENT), Lineups.BRIDGE, ANY_HARM);
+    verify(PRODUCT, scene.withOneOf(Fault.FAILED_CALL, Fault.HUNG_AGENT), Lineups.BRIDGE, ANY_HARM);
     verify(
         PRODUCT,
         scene.withOneOf(Fault.OUTAGE_OF_BOTH).withOutagesUpTo(1),

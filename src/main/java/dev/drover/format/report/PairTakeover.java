@@ -3,6 +3,7 @@ package dev.drover.format.report;
 import dev.drover.model.DurationFormat;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,9 +18,10 @@ public record PairTakeover(
   /** Returns the items of the status. */
   List<String> lines() {
     List<String> lines = new ArrayList<>();
+    Duration rounded = slot.plusMillis(500).truncatedTo(ChronoUnit.SECONDS);
     lines.add(
         "%s survives a split. If it hangs or loses its network, %s waits %s before it fences."
-            .formatted(favoured, other, DurationFormat.format(slot)));
+            .formatted(favoured, other, DurationFormat.format(rounded)));
     if (stated.compareTo(slot) >= 0) {
       lines.add(
           "The configuration states a fencing delay of %s, which a pair does not need."

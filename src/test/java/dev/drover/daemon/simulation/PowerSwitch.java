@@ -1,8 +1,5 @@
 package dev.drover.daemon.simulation;
 
-import java.util.function.Function;
-import java.util.HashSet;
-import java.util.Set;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
@@ -10,8 +7,11 @@ import dev.drover.virtual.RandomStream;
 import dev.drover.virtual.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** The fencing device of all machines. It acts at one time, and answers at another. */
 public final class PowerSwitch {
@@ -27,7 +27,7 @@ public final class PowerSwitch {
       """
       <resource-agent name="fence_simulated">
         <parameters>
-          <parameter name="plug"/><parameter name="pcmk_host_list"/>
+          <parameter name="ip"/><parameter name="plug"/><parameter name="pcmk_host_list"/>
         </parameters>
         <actions>
           <action name="on"/><action name="off"/><action name="reboot"/>
@@ -211,7 +211,8 @@ public final class PowerSwitch {
     /** Sends one command, and repeats it while the device cannot be reached. */
     private void send(Runnable whenCarriedOut) {
       long deadline = time.millis() + RETRY_MILLIS;
-      time.after(delays.between(50, 400).plus(slowness(call)), () -> send(whenCarriedOut, deadline));
+      time.after(
+          delays.between(50, 400).plus(slowness(call)), () -> send(whenCarriedOut, deadline));
     }
 
     private void send(Runnable whenCarriedOut, long deadline) {

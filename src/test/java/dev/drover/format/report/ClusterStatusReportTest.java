@@ -97,7 +97,8 @@ class ClusterStatusReportTest {
                   "VIP1",
                   "VIP1 failed on pcmk1: not running",
                   RemedyKind.RUN_COMMAND.of("drover resource cleanup VIP1"))),
-          decision.explanation().stoppedResources(), null);
+          decision.explanation().stoppedResources(),
+          null);
     }
   }
 
@@ -433,6 +434,7 @@ class ClusterStatusReportTest {
         List.of(),
         List.of(),
         List.of(),
-        List.of(), null);
+        List.of(),
+        null);
   }
 }

@@ -99,7 +99,8 @@ class MonitoringStatusXmlTest {
             List.of(),
             List.of(),
             List.of(),
-            List.of(), null);
+            List.of(),
+            null);
     Secrets secrets =
         Secrets.of(
             cluster.configuration(),

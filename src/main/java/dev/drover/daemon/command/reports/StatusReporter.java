@@ -1,13 +1,11 @@
 package dev.drover.daemon.command.reports;
 
-import dev.drover.format.report.PairTakeover;
-import dev.drover.daemon.execution.FencingService;
-import dev.drover.controller.PairSlots;
 import dev.drover.analysis.diagnosis.ClusterProblemFinder;
 import dev.drover.analysis.diagnosis.RunningMachines;
 import dev.drover.analysis.observation.ClusterObservation;
 import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.controller.DecisionFailedException;
+import dev.drover.controller.PairSlots;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.QueryThread;
@@ -18,6 +16,7 @@ import dev.drover.daemon.command.surveys.ClusterObserver;
 import dev.drover.daemon.command.surveys.OwnStateSurvey;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.NodeListUpdater;
 import dev.drover.daemon.membership.ReachableNodes;
@@ -29,6 +28,7 @@ import dev.drover.format.report.ClusterStatusJson;
 import dev.drover.format.report.ClusterStatusReport;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.format.report.MonitoringStatusXml;
+import dev.drover.format.report.PairTakeover;
 import dev.drover.format.report.ReadinessReport;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Decision;
@@ -265,7 +265,8 @@ public final class StatusReporter {
           machines.addTo(ClusterProblemFinder.find(observation)).stream()
               .map(observation.hosts()::applyTo)
               .toList(),
-          inWordsFor(command, explain.apply(decision)).stoppedResources(), pair);
+          inWordsFor(command, explain.apply(decision)).stoppedResources(),
+          pair);
     };
   }
 

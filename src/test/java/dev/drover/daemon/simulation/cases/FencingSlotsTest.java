@@ -2,12 +2,12 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.levels.TestLevel;
 import dev.drover.daemon.simulation.ReportedVersions;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.Step.Kind;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -32,7 +32,8 @@ class FencingSlotsTest {
         - {locate: web, on: n1, score: 50}
       """;
 
-  private static ScriptedCluster pair(UnaryOperator<String> edit, Consumer<ScriptedCluster> prepare, Feature... features) {
+  private static ScriptedCluster pair(
+      UnaryOperator<String> edit, Consumer<ScriptedCluster> prepare, Feature... features) {
     ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 0, features));
     prepare.accept(cluster);
     cluster.start(edit.apply(FILE));
@@ -113,11 +114,15 @@ class FencingSlotsTest {
   @Test
   void measuredDevicesShortenTheWaitUntilTheyAreReplaced() {
     try (ScriptedCluster cluster = pair(file -> file, each -> {}, Feature.NETWORK_CHECK)) {
-      assertThat(cluster.status()).contains("drover node standby n2 --wait && drover stonith fence n2");
+      assertThat(cluster.status())
+          .contains("drover node standby n2 --wait && drover stonith fence n2");
       measure(cluster, "n2");
       assertThat(cluster.status()).contains("stonith fence n1").doesNotContain("stonith fence n2");
       measure(cluster, "n1");
-      assertThat(cluster.status()).contains("survives a split").doesNotContain("stonith fence", "waits 10s");
+      assertThat(cluster.status())
+          .as(cluster::log)
+          .contains("survives a split")
+          .doesNotContain("stonith fence");
 
       cluster.apply(FILE.replace("{pcmk_host_list", "{ip: 192.0.2.9, pcmk_host_list"));
 
@@ -134,7 +139,11 @@ class FencingSlotsTest {
       })
   void statedDelayIsTheLeastWait(String text, String replacement) {
     try (ScriptedCluster cluster =
-        pair(file -> file.replace(text, replacement), each -> {}, Feature.NETWORK_CHECK, Feature.RETRYING_DEVICE)) {
+        pair(
+            file -> file.replace(text, replacement),
+            each -> {},
+            Feature.NETWORK_CHECK,
+            Feature.RETRYING_DEVICE)) {
       assertThat(cluster.status()).contains("waits 15s", "states a fencing delay of 15s");
       assertThat(timeToCall(cluster, Kind.ISOLATE, "n1"))
           .isBetween(Duration.ofMillis(15_700), Duration.ofMillis(16_500));
@@ -154,20 +163,26 @@ class FencingSlotsTest {
     UnaryOperator<String> edit =
         file ->
             switch (kind) {
-              case "slow" -> file.replace("{pcmk_host_list", "{pcmk_reboot_timeout: 90s, pcmk_host_list");
+              case "slow" ->
+                  file.replace("{pcmk_host_list", "{pcmk_reboot_timeout: 90s, pcmk_host_list");
               case "two levels" -> file.replace("constraints:", levels);
               default -> file;
             };
     Feature network = kind.equals("without reach") ? Feature.SNAPSHOTS : Feature.NETWORK_CHECK;
     try (ScriptedCluster cluster =
-        pair(edit, each -> each.simulation.powerSwitch.lacksStatus = kind.equals("without status"), network)) {
+        pair(
+            edit,
+            each -> each.simulation.powerSwitch.lacksStatus = kind.equals("without status"),
+            network)) {
       cluster.simulation.powerSwitch.deadAddresses.add("192.0.2.9");
       cluster.simulation.powerSwitch.actionDelay = Duration.ofSeconds(kind.equals("slow") ? 60 : 0);
 
       cluster.begin(Kind.ISOLATE, "n1");
       for (int i = 0; i < 12 && kind.equals("unsteady") && !cluster.isRunning("web", "n2"); i++) {
-        cluster.beginFor(Kind.DEVICE_FAILS, "n1", Duration.ofSeconds(2));
-        cluster.runFor(Duration.ofSeconds(9));
+        Runnable repair = cluster.breakFencing();
+        cluster.runFor(Duration.ofSeconds(2));
+        repair.run();
+        cluster.runFor(Duration.ofSeconds(7));
       }
       cluster.runFor(Duration.ofSeconds(kind.equals("slow") ? 115 : 20));
 

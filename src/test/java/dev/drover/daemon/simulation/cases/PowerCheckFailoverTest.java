@@ -16,14 +16,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests {@code priority-fencing-power-check} with two members. The service runs on {@code n2}, so
- * {@code n1} delays its fencing for 15 s, and for the offset of 10 s. With a witness, a leader
- * assigns the fencing.
+ * {@code n1} delays its fencing for 15 s. With a witness, a leader assigns the fencing.
  */
 @Tag(TestLevel.SWEEPS)
 class PowerCheckFailoverTest {
   private static final long FAULT_MILLIS = 60_000;
   private static final long DELAY_MILLIS = 15_000;
-  private static final long OFFSET_MILLIS = 10_000;
   private static final String POWER_LOSS = "60s power-loss n2 for 60s";
 
   /** The machines that were fenced, and the time from the fault to the next start of web. */
@@ -51,20 +49,27 @@ class PowerCheckFailoverTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"", ", witness"})
-  void failsOverSoonerAfterAPowerLoss(String features) {
-    Outcome without = play(features, POWER_LOSS);
-    Outcome with = play(features + ", power-check", POWER_LOSS);
+  @Test
+  void clusterWithAWitnessFailsOverSoonerAfterAPowerLoss() {
+    Outcome without = play(", witness", POWER_LOSS);
+    Outcome with = play(", witness, power-check", POWER_LOSS);
     assertTrue(without.failoverMillis() > DELAY_MILLIS, without.toString());
-    assertTrue(without.failoverMillis() < 22_000, "the offset is skipped: " + without);
+    assertTrue(without.failoverMillis() < 22_000, without.toString());
     assertTrue(with.failoverMillis() > 0 && with.failoverMillis() < 10_000, with.toString());
     assertEquals(List.of("n2"), with.fencedNodes());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", ", device-delay"})
+  void pairAlwaysChecksThePower(String features) {
+    Outcome outcome = play(features, POWER_LOSS);
+    assertTrue(
+        outcome.failoverMillis() > 0 && outcome.failoverMillis() < 10_000, outcome.toString());
+  }
+
   @Test
-  void keepsTheDelayOfTheDevice() {
-    Outcome outcome = play(", power-check, device-delay", POWER_LOSS);
+  void clusterWithAWitnessKeepsTheDelayOfTheDevice() {
+    Outcome outcome = play(", witness, power-check, device-delay", POWER_LOSS);
     assertTrue(
         outcome.failoverMillis() > 25_000 && outcome.failoverMillis() < 35_000, outcome.toString());
   }
@@ -81,15 +86,18 @@ class PowerCheckFailoverTest {
     assertTrue(outcome.failoverMillis() > DELAY_MILLIS, outcome.toString());
   }
 
-  /** The device works again just before the delay ends, and fencing then succeeds at once. */
-  @ParameterizedTest
-  @ValueSource(strings = {"device-fails", "device-hangs"})
-  void waitsTheFullDelayAndNoLongerWithoutAnAnswer(String fault) {
-    Outcome outcome = play(", power-check", POWER_LOSS, "60s " + fault + " n1 for 25.7s");
+  @Test
+  void takesOverAsSoonAsTheDeviceReportsThePowerAgain() {
+    Outcome outcome = play("", POWER_LOSS, "60s device-fails n1 for 25.7s");
     assertEquals(List.of("n2"), outcome.fencedNodes());
     assertTrue(
-        outcome.failoverMillis() > DELAY_MILLIS + OFFSET_MILLIS
-            && outcome.failoverMillis() < 22_000 + OFFSET_MILLIS,
-        outcome.toString());
+        outcome.failoverMillis() > 25_700 && outcome.failoverMillis() < 36_000, outcome.toString());
+  }
+
+  @Test
+  void queryThatHangsEndsSoonAfterTheDeviceWorksAgain() {
+    Outcome outcome = play("", POWER_LOSS, "60s device-hangs n1 for 25.7s");
+    assertEquals(List.of("n2"), outcome.fencedNodes());
+    assertTrue(outcome.failoverMillis() < 46_000, outcome.toString());
   }
 }

@@ -77,7 +77,7 @@ class RestartInSplitTest {
   }
 
   @Test
-  void devicesThatReturnWithoutTheLinkTurnOffOneMachine() {
+  void devicesThatReturnWithoutTheLinkTurnOffTheIdleMachine() {
     try (ScriptedCluster cluster = pair()) {
       cluster.begin(Kind.SEPARATE, "n1", "n2");
       Runnable repair = cluster.begin(Kind.SWITCH_OUTAGE, "n1");
@@ -87,7 +87,7 @@ class RestartInSplitTest {
 
       repair.run();
 
-      assertOnlyFenced(cluster, "n1");
+      assertOnlyFenced(cluster, "n2");
     }
   }
 }

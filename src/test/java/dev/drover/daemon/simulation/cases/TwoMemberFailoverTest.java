@@ -157,19 +157,24 @@ class TwoMemberFailoverTest {
   @Test
   void memberThatReturnsDuringFencingDelayIsNotFenced() {
     try (ScriptedCluster cluster = ScriptedCluster.started(2, Setup.Feature.DEVICE_DELAY)) {
-      Runnable powerSupply = cluster.cutPower("n2");
-      cluster.awaitLog("fence n2: ");
+      cluster.runFor(Duration.ofSeconds(2));
+      Runnable reconnect = cluster.begin(Step.Kind.ISOLATE, "n1");
+      cluster.awaitLog("fence n1: ");
+      cluster.runFor(Duration.ofSeconds(15));
 
-      powerSupply.run();
+      reconnect.run();
 
-      cluster.awaitLog("fencing n2 failed: it is reachable again");
+      cluster.awaitLog("fencing n1 failed: it is reachable again");
       cluster.awaitAllOnline();
       cluster.assertFenced();
 
       long requests = cluster.countLogLines("fence n2: ");
-      cluster.cutPower("n2");
+      Runnable repair = cluster.breakFencing();
+      Runnable powerSupply = cluster.cutPower("n2");
       cluster.awaitLog("fence n2: ", requests + 1);
       cluster.succeed("fence-confirm", SECOND);
+      repair.run();
+      powerSupply.run();
       cluster.awaitLog(" confirms that n2 is down; n1 continues alone");
       cluster.assertFenced();
     }
@@ -358,8 +363,8 @@ class TwoMemberFailoverTest {
   }
 
   /** Returns a pair in which n1 has two power supplies, so that its fencing is not interrupted. */
-  private static ScriptedCluster startWithTwoOutlets() {
-    ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 0));
+  private static ScriptedCluster startWithTwoOutlets(Setup.Feature... features) {
+    ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 0, features));
     String outlet =
         "{primitive: outlet, agent: \"stonith:fence_simulated\", parameters: {pcmk_host_list: n1}}";
     return cluster.start(
@@ -398,15 +403,16 @@ class TwoMemberFailoverTest {
       reconnect.run();
 
       cluster.awaitLog("the device may have acted");
-      cluster.awaitRunning("web", "n1");
+      cluster.awaitRunning("web", "n2");
       cluster.awaitAllOnline();
-      cluster.assertFenced("n1");
+      cluster.assertLogged("the device may have acted", "because the power was off");
     }
   }
 
   @Test
   void memberThatAnswersWhileTwoDevicesWorkIsFencedOnce() {
-    try (ScriptedCluster cluster = startWithTwoOutlets()) {
+    // The stated delay makes a slot long enough for both outlets.
+    try (ScriptedCluster cluster = startWithTwoOutlets(Setup.Feature.DEVICE_DELAY)) {
       cluster.simulation.powerSwitch.actionDelay = Duration.ofMillis(2_400);
       Runnable reconnect = cluster.begin(Step.Kind.ISOLATE, "n1");
       awaitDeviceCall(cluster);
@@ -437,7 +443,8 @@ class TwoMemberFailoverTest {
     try (ScriptedCluster cluster = startWithTwoOutlets()) {
       cluster.simulation.powerSwitch.resultDelay = Duration.ofSeconds(40);
       Runnable reconnect = cluster.begin(Step.Kind.ISOLATE, "n1");
-      cluster.awaitLog("n1: is fenced", 2);
+      // The first call overruns its slot. The next attempt sees that the power is off.
+      cluster.awaitLog("n1: is fenced", 3);
 
       reconnect.run();
       cluster.boot("n1");
@@ -448,7 +455,7 @@ class TwoMemberFailoverTest {
           "n1: waiting for one of [n2]",
           "n2: fencing n1 done",
           "n2 continues alone");
-      cluster.assertFenced("n1", "n1");
+      cluster.assertFenced("n1", "n1", "n1");
     }
   }
 
