@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/schema/scenario.schema.json
 scenario: split-favours-the-priority
 about: One service with a priority outweighs two without.
 cluster:

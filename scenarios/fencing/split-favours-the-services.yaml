@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/schema/scenario.schema.json
 scenario: split-favours-the-services
 about: In a pair without any settings, the member that runs the service survives a split.
 cluster:

@@ -23,7 +23,7 @@ witnesses: []
 
 resources:
   - clone: db-clone
-    options: {promotable: true, notify: true, priority: 10}
+    options: {promotable: true, notify: true}
     of:
       primitive: db
       agent: ocf:drover:pgsql-rejoin

@@ -243,27 +243,32 @@ Feature: Steps that pass without checking what they say
     And node "ash" is online
 
   Scenario: A race
-    Given the cluster in "pair.yaml"
+    Given the cluster in "race.yaml"
     # warning: ash can be fenced instead, or both
     When "ash" and "elm" lose contact
     Then "web" runs on "ash"
 
   Scenario: A race whose other outcome may be unsafe
-    Given the cluster in "pair.yaml"
+    Given the cluster in "race.yaml"
     # warning: during "fence elm", node "elm" loses power
     When "ash" and "elm" lose contact
     Then the cluster did nothing unsafe
 
   Scenario: A race with a stated outcome
-    Given the cluster in "pair.yaml"
+    Given the cluster in "race.yaml"
     When "ash" and "elm" lose contact
     And during "fence elm", node "elm" loses power
     Then the cluster did nothing unsafe
 
   Scenario: A delay prevents the race
-    Given the cluster in "pair.yaml"
+    Given the cluster in "race.yaml"
     When cluster option "priority-fencing-delay" is set to "15s"
     And "ash" and "elm" lose contact
+    Then "web" runs on "ash"
+
+  Scenario: A pair has no race
+    Given the cluster in "pair.yaml"
+    When "ash" and "elm" lose contact
     Then "web" runs on "ash"
 
   Scenario: The node timeout is longer than the limit

@@ -126,7 +126,7 @@ cluster:
     type: boolean
     default: "false"
     needs: [priority-fencing-delay]
-    meaning: "Skip the rest of `priority-fencing-delay` once the fencing devices report that the node is off. A pair always does."
+    meaning: "Skip the rest of `priority-fencing-delay` once the fencing devices report that the node is off."
   node-timeout:
     type: duration
     default: "0"
@@ -751,7 +751,8 @@ fence-device:
     default: 0s
     meaning: >-
       How long to wait before fencing: one duration for all nodes, or one for each node to be fenced, as in
-      `node1:1s;node2:5s`.
+      `node1:1s;node2:5s`. After a loss in a pair, the longest delay of a device is instead the least time that the
+      second member waits.
   pcmk_delay_max:
     type: duration
     default: 0s

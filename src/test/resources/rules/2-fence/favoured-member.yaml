@@ -19,14 +19,18 @@
     given: [{MemberStake: [n1, 10, 0, 1]}, {MemberStake: [n2, 0, 1, 5]}]
     concludes: [{FavouredMember: n1}]
   silent:
-    - changed: {MemberStake: {priority: 0}}
+    - without: {MemberStake: [n2, 0, 1, 5]}
+      with: {MemberStake: [n2, 10, 0, 1]}
 
 "With equal priorities, the member with more promoted instances and signers is favoured":
   fires:
     given: [{MemberStake: [n1, 0, 1, 1]}, {MemberStake: [n2, 0, 0, 5]}]
     concludes: [{FavouredMember: n1}]
   silent:
-    - changed: {MemberStake: {leading: 0}}
+    - without: {MemberStake: [n2, 0, 0, 5]}
+      with: {MemberStake: [n2, 0, 1, 1]}
+    - without: {MemberStake: [n2, 0, 0, 5]}
+      with: {MemberStake: [n2, 10, 0, 5]}
     - without: {MemberStake: [n2, 0, 0, 5]}
 
 "If nothing else differs, the member with more services is favoured":
@@ -34,5 +38,8 @@
     given: [{MemberStake: [n1, 0, 1, 3]}, {MemberStake: [n2, 0, 1, 2]}]
     concludes: [{FavouredMember: n1}]
   silent:
-    - changed: {MemberStake: {services: 2}}
+    - without: {MemberStake: [n2, 0, 1, 2]}
+      with: {MemberStake: [n2, 0, 1, 3]}
+    - without: {MemberStake: [n2, 0, 1, 2]}
+      with: {MemberStake: [n2, 0, 2, 2]}
     - without: {MemberStake: [n2, 0, 1, 2]}

@@ -11,7 +11,6 @@ import dev.drover.format.report.PairTakeover;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.status.ClusterState;
-import dev.drover.model.status.NodeFlag;
 import dev.drover.protocol.FencingAssignment;
 import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import java.time.Duration;
@@ -145,29 +144,16 @@ public final class PairSlots {
             : Duration.ZERO;
     Duration delay = Duration.ofMillis(planned.delayMs());
     Duration fixed = delay.minus(planned.skippableDelay());
-    if (isPriorityDelay(planned) && !isFavoured) {
-      // The slot is as long, and a partner that is off need not be waited for.
-      fixed = fixed.equals(delay) ? Duration.ZERO : fixed;
-      delay = fixed;
-    }
-    // The rules may delay the partner too. If the favoured member waited for a new daemon, that
-    // daemon could fence it first.
-    Duration grace = isFavoured ? Duration.ZERO : Collections.max(List.of(delay, partnerRestart));
+    // Any delay other than that by priority may hold up the partner as well.
+    Duration ofPartner = delay.equals(turns().delay()) ? Duration.ZERO : delay;
+    // If the favoured member waited for a new daemon, that daemon could fence it first.
+    Duration grace =
+        isFavoured ? Duration.ZERO : Collections.max(List.of(ofPartner, partnerRestart));
     return new SlotTerms(
         new SlotTimetable(
             plan, isFavoured, isFirstByName, RECONNECT_TIME.toMillis(), hold.toMillis()),
         grace.toMillis(),
         timeMs + delay.toMillis(),
         timeMs + fixed.toMillis());
-  }
-
-  private boolean isPriorityDelay(FencingAssignment planned) {
-    boolean mayReturn =
-        state
-            .status()
-            .findNode(planned.target())
-            .filter(node -> node.get(NodeFlag.LEFT_RUNNING, false))
-            .isPresent();
-    return planned.delayMs() == turns().delay().toMillis() && !mayReturn;
   }
 }

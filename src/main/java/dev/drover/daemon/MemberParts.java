@@ -201,6 +201,7 @@ final class MemberParts {
                 rules,
                 messaging.protocolVersions(),
                 membership,
+                faultyNodes,
                 partnerContact,
                 failureDetector.restarts(),
                 networkCheck,

@@ -17,12 +17,14 @@ public record FencingRace(FencingAttempt winner, FencingAttempt loser) {
   /** Two devices that end within this time of each other have both been called. */
   private static final Duration WINDOW = Duration.ofSeconds(2);
 
-  /** Returns the first race of a step; empty if there is none, or if a delay decides it. */
+  /** Returns the first race of a step; empty if there is none, or if a delay or slot decides it. */
   public static Optional<FencingRace> find(StepReport step) {
     List<FencingAttempt> attempts = step.trace().fencings();
     for (FencingAttempt winner : attempts.stream().filter(FencingAttempt::hasSucceeded).toList()) {
       for (FencingAttempt loser : attempts) {
-        if (winner.targetsPartitionOf(loser) && loser.targetsPartitionOf(winner)) {
+        if (!winner.isInSlot()
+            && winner.targetsPartitionOf(loser)
+            && loser.targetsPartitionOf(winner)) {
           return Optional.of(new FencingRace(winner, loser))
               .filter(race -> race.isClose(step.configuration()));
         }

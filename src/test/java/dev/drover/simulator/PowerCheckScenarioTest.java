@@ -89,7 +89,7 @@ class PowerCheckScenarioTest {
   @CsvSource({
     "leader: rechecks,           loses-power: a,     15",
     "leader: rechecks,           stops-answering: a, 0",
-    "fence-device-fails: first, loses-power: a,     0"
+    "fence-device-fails: first, loses-power: a,     15"
   })
   void skipsTheDelayOnlyIfTheDeviceReportsOff(String before, String event, long seconds)
       throws InputException {

@@ -2,8 +2,10 @@ package dev.drover.daemon.pair;
 
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.execution.FencerPosition;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.membership.DaemonRestarts;
+import dev.drover.daemon.membership.FaultyNodes;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.NetworkCheck;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
@@ -11,6 +13,9 @@ import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.fencing.slots.SlotPlan;
 import dev.drover.protocol.Capability;
 import dev.drover.recording.Decider;
+import dev.drover.transport.peer.PeerIdentity;
+import dev.drover.transport.peer.PeerRole;
+import java.time.Duration;
 
 /** Chooses between the slots and the turns of release 0.7.0. On the event loop only. */
 public final class PairSchedules {
@@ -18,6 +23,7 @@ public final class PairSchedules {
   private final ReplicatedState replicatedState;
   private final ClusterRules rules;
   private final NodeProtocolVersions versions;
+  private final FaultyNodes faultyNodes;
   private final SlotTiming.Sources sources;
   private final FencingSchedule turnSchedule;
 
@@ -28,6 +34,7 @@ public final class PairSchedules {
       ClusterRules rules,
       NodeProtocolVersions versions,
       Membership membership,
+      FaultyNodes faultyNodes,
       PartnerContact contact,
       DaemonRestarts restarts,
       NetworkCheck networkCheck,
@@ -36,6 +43,7 @@ public final class PairSchedules {
     this.replicatedState = replicatedState;
     this.rules = rules;
     this.versions = versions;
+    this.faultyNodes = faultyNodes;
     this.sources =
         new SlotTiming.Sources(
             context, membership, contact, restarts, networkCheck, fencingService);
@@ -45,7 +53,22 @@ public final class PairSchedules {
   /** Returns the timing for a partner that was just given up. */
   FencingTiming timingFor(String partner) {
     SlotPlan plan = planWith(partner);
-    return plan.hasSlots() ? new SlotTiming(sources, plan, partner) : turns();
+    if (!plan.hasSlots()) {
+      return turns();
+    }
+    // A daemon that keeps restarting, or that its disk blocks, fences nobody.
+    return faultyNodes.isFaulty(
+            new PeerIdentity(context.site().cluster(), PeerRole.MEMBER, partner))
+        ? withoutRace(FencerPosition.ALONE)
+        : new SlotTiming(sources, plan, partner);
+  }
+
+  /** Returns the timing for a partner that cannot fence this member. */
+  FencingTiming withoutRace(FencerPosition position) {
+    return (planned, state, ended) -> {
+      sources.fencingService().startFencing(planned, state, context.node(), position, ended);
+      return Duration.ofMillis(planned.delayMs());
+    };
   }
 
   /** Returns whether the partner would win a race of fencings. */

@@ -3,13 +3,9 @@ package dev.drover.daemon.pair;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.FencerPosition;
-import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.rules.ClusterRules;
-import dev.drover.model.status.ClusterState;
-import dev.drover.protocol.FencingAssignment;
 import dev.drover.recording.Decider;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
-import java.time.Duration;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -22,7 +18,6 @@ final class PartnerFencings {
   private final NodeContext context;
   private final ReplicatedState replicatedState;
   private final ClusterRules rules;
-  private final FencingService fencingService;
   private final PairSchedules schedules;
   private final Predicate<String> isPartner;
   private final Consumer<FencingRecord> onFailedFencing;
@@ -31,14 +26,12 @@ final class PartnerFencings {
       NodeContext context,
       ReplicatedState replicatedState,
       ClusterRules rules,
-      FencingService fencingService,
       PairSchedules schedules,
       Predicate<String> isPartner,
       Consumer<FencingRecord> onFailedFencing) {
     this.context = context;
     this.replicatedState = replicatedState;
     this.rules = rules;
-    this.fencingService = fencingService;
     this.schedules = schedules;
     this.isPartner = isPartner;
     this.onFailedFencing = onFailedFencing;
@@ -62,17 +55,11 @@ final class PartnerFencings {
         peer,
         rules.planner(Decider.SURVIVOR),
         () -> replicatedState.current().state(),
-        hasNoLog ? this::fenceMemberWithoutLog : schedules.timingFor(peer),
+        // A member without a log fences nobody.
+        hasNoLog ? schedules.withoutRace(FencerPosition.CONNECTED) : schedules.timingFor(peer),
         retryWhenReachable,
         onPoweredOff,
         onFailedFencing);
-  }
-
-  /** Such a member fences nobody. */
-  private Duration fenceMemberWithoutLog(
-      FencingAssignment planned, ClusterState state, FencingService.ResultListener ended) {
-    fencingService.startFencing(planned, state, context.node(), FencerPosition.CONNECTED, ended);
-    return Duration.ofMillis(planned.delayMs());
   }
 
   /** Returns whether the other member would win a race of fencings. */

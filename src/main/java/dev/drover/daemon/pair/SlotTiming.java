@@ -41,7 +41,7 @@ final class SlotTiming implements FencingTiming, SlotGate.Surroundings {
   private final SlotPlan plan;
   private final String partner;
   private final Instant lostAt;
-  private Instant lastContact;
+  private final Instant lastContact;
   private @Nullable SlotGate gate;
   private long firstSlotMs;
   private boolean hasNetwork = true;
@@ -123,10 +123,6 @@ final class SlotTiming implements FencingTiming, SlotGate.Surroundings {
 
   @Override
   public long timeMs() {
-    // A partner that cannot work may still send heartbeats, and its time must pass nevertheless.
-    if (!sources.membership().reachableNodes().sendsHeartbeats(partner)) {
-      lastContact = sources.contact().lastWith(partner).orElse(lastContact);
-    }
     return since(lastContact).toMillis() - plan.leadMs();
   }
 

@@ -127,13 +127,8 @@ public final class TwoMemberFailover implements PairFailover {
     this.versions = versions;
     this.fencings =
         new PartnerFencings(
-            context,
-            replicatedState,
-            rules,
-            fencingService,
-            schedule,
-            this::isPartner,
-            onFailedFencing);
+            context, replicatedState, rules, schedule, this::isPartner, onFailedFencing);
+
     this.blockingTasks = context.machine().newThread("replication");
     this.replicatedState = replicatedState;
     this.logSelection = membership.log();

@@ -9,9 +9,14 @@ import java.util.Objects;
  * @param switchTime when the power is switched, after all delays; if it fails, when that is tried
  * @param endTime when it ends, unless something interrupts it
  * @param canSucceed whether it then succeeds
+ * @param isInSlot whether it keeps to the slots of a pair, so that no other one can race it
  */
 public record FencingAttempt(
-    StartedAction started, Instant switchTime, Instant endTime, boolean canSucceed) {
+    StartedAction started,
+    Instant switchTime,
+    Instant endTime,
+    boolean canSucceed,
+    boolean isInSlot) {
   public String target() {
     return Objects.requireNonNull(started.action().node());
   }

@@ -106,7 +106,8 @@ final class FencingSimulator {
                 started,
                 machines.clock().plus(outcome.switchedAfter),
                 end.time(),
-                outcome.ending.succeeds()));
+                outcome.ending.succeeds(),
+                !world.pair().findRivals(partition, assignment.target()).isEmpty()));
     world.log().actionStarted(started, outcome.duration);
   }
 

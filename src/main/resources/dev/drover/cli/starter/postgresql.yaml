@@ -16,7 +16,7 @@ defaults:
 
 resources:
   - clone: db-clone
-    options: {promotable: true, notify: true, priority: 10}
+    options: {promotable: true, notify: true}
     of:
       primitive: db
       agent: ocf:drover:pgsql-rejoin

@@ -15,7 +15,7 @@ resources:
   # The members run on the same node. They start in this order, and stop in the reverse one.
   - group: service
     # A failure counts for an hour. After the third on a node, the service moves.
-    options: {priority: 10, failure-timeout: 1h}
+    options: {failure-timeout: 1h}
     members:
       %if device
       # All nodes must see this same disk, and none may mount it at boot.

@@ -68,11 +68,7 @@ class ExploreCommandTest {
     assertThat(run("test", scenario)).startsWith("1\n").contains("signer runs on a and b");
 
     write("pair.yaml", FENCED);
-    // This pair has no fencing delay, so its split is a race.
-    assertThat(run("test", scenario))
-        .startsWith("0\n")
-        .containsOnlyOnce("warning")
-        .contains("[fencing-timing]");
+    assertThat(run("test", scenario)).startsWith("0\n").doesNotContain("warning");
   }
 
   @Test

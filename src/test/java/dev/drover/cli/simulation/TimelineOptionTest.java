@@ -72,8 +72,8 @@ class TimelineOptionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"a, 15", "b, 25"})
-  void fencingDelayIncludesTheWaitForTheMembersTurn(String active, int seconds) throws IOException {
+  @CsvSource({"a, 15", "b, 15"})
+  void fencingDelayIsTheSameForEitherMember(String active, int seconds) throws IOException {
     Files.writeString(
         folder.resolve("cluster.yaml"),
         """

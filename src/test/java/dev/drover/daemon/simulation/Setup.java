@@ -108,7 +108,11 @@ public record Setup(
     /** The file is applied without its handover, so that its signer can sign twice. */
     NO_HANDOVER,
     /** With {@link #UNIT}, {@code web} has the default guard, which is otherwise turned off. */
-    DEFAULT_GUARD
+    DEFAULT_GUARD,
+    /**
+     * The members take each other for release 0.7.0, so a pair fences in turns. No seed draws this.
+     */
+    TURNS
   }
 
   /** Members whose names come before and after those of the others, a witness and a worker node. */

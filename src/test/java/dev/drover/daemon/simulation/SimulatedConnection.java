@@ -81,7 +81,8 @@ public final class SimulatedConnection implements Connection {
   public boolean send(Frame frame) {
     if (isOpen && cluster.network.passes(frame)) {
       cluster.faults.sending(other.process.machine.name, link, frame);
-      enqueue(frame);
+      enqueue(
+          cluster.setup.has(Setup.Feature.TURNS) ? ReportedVersions.ofLastRelease(frame) : frame);
     }
     return isOpen;
   }

@@ -89,8 +89,6 @@ class ExplorerTest {
         .containsEntry("monitor of web fails on a", "restarts, 2 s")
         .containsEntry("web dies on a", "restarts, 12 s")
         .containsEntry("the network splits", "unaffected")
-        .containsEntry("the network splits, a is fenced first", "moves to b, 2 s")
-        .containsEntry("the network splits, the nodes fence each other", "stays down")
         .containsEntry("a loses power, fencing of a fails", "stays down")
         .containsEntry("a enters standby, start of web fails on b", "moves to b, 13 s");
     assertThat(result.result()).isEqualTo(Exploration.Result.STAYS_DOWN);
@@ -141,20 +139,26 @@ class ExplorerTest {
   }
 
   @Test
-  void equalPrioritiesLeaveNoRace() throws InputException {
-    assertThat(effects(explore("options: {priority-fencing-delay: 15s}\n" + PAIR, 5)).keySet())
-        .filteredOn(title -> title.contains("network"))
-        .containsExactly("the network splits");
+  void pairHasNoRaceWhateverItsDelays() throws InputException {
+    for (String pair : List.of(PAIR, PAIR.replace("a b}", "a b, pcmk_delay_max: 30s}"))) {
+      assertThat(effects(explore(pair, 5)).keySet())
+          .filteredOn(title -> title.contains("network"))
+          .containsExactly("the network splits");
+    }
   }
 
   @Test
-  void fencingDelayDecidesTheRace() throws InputException {
-    assertThat(effects(explore(PAIR.replace("a b}", "a b, pcmk_delay_base: 'a:5s'}"), 5)).keySet())
-        .filteredOn(title -> title.contains("network"))
-        .containsExactly("the network splits");
-    assertThat(effects(explore(PAIR.replace("a b}", "a b, pcmk_delay_max: 5s}"), 5)).keySet())
-        .filteredOn(title -> title.contains("network"))
-        .containsExactlyInAnyOrder("the network splits", "the network splits, a is fenced first");
+  void halvesThatIgnoreQuorumRaceAndARandomDelayLeavesOneOn() throws InputException {
+    String halves =
+        "options: {no-quorum-policy: ignore}\n"
+            + PAIR.replace("[a, b]", "[a, b, c, d]").replace("a b}", "a b c d}");
+
+    assertThat(effects(explore(halves, 40)).keySet())
+        .anyMatch(title -> title.endsWith("is fenced first"))
+        .anyMatch(title -> title.endsWith("the nodes fence each other"));
+    assertThat(effects(explore(halves.replace("c d}", "c d, pcmk_delay_max: 5s}"), 40)).keySet())
+        .anyMatch(title -> title.endsWith("is fenced first"))
+        .noneMatch(title -> title.endsWith("the nodes fence each other"));
   }
 
   @Test

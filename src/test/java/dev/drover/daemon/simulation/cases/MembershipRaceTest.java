@@ -96,7 +96,7 @@ class MembershipRaceTest {
 
   @Test
   void halfAddedMemberDoesNotContinueAlone() {
-    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2, Setup.Feature.SLOW_DISKS)) {
       cluster.shutDown("n2");
       cluster.boot("n2");
       awaitLogOf(cluster, "n2", log -> log.isChangingVoters() && log.hasVote("n2"));

@@ -7,20 +7,25 @@ import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.levels.TestLevel;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a pair whose active daemon, on {@code n1}, exits around the time of a split. */
 @Tag(TestLevel.SWEEPS)
 class RestartInSplitTest {
-  private static ScriptedCluster pair() {
-    ScriptedCluster cluster =
-        ScriptedCluster.started(
-            2,
+  private static ScriptedCluster pair(Feature... further) {
+    Stream<Feature> usual =
+        Stream.of(
             Feature.PRIORITY_DELAY,
             Feature.RETRYING_DEVICE,
             Feature.LATE_DEVICE,
             Feature.FENCING_OFF);
+    ScriptedCluster cluster =
+        ScriptedCluster.started(
+            2, Stream.concat(usual, Stream.of(further)).toArray(Feature[]::new));
     cluster.runFor(Duration.ofSeconds(20));
     return cluster;
   }
@@ -76,9 +81,11 @@ class RestartInSplitTest {
     }
   }
 
-  @Test
-  void devicesThatReturnWithoutTheLinkTurnOffTheIdleMachine() {
-    try (ScriptedCluster cluster = pair()) {
+  /** In the turns of 0.7.0, a new daemon is too late. In slots, its member is still favoured. */
+  @ParameterizedTest
+  @CsvSource({"true, n1", "false, n2"})
+  void devicesThatReturnWithoutTheLinkTurnOffOneMachine(boolean takesTurns, String fenced) {
+    try (ScriptedCluster cluster = takesTurns ? pair(Feature.TURNS) : pair()) {
       cluster.begin(Kind.SEPARATE, "n1", "n2");
       Runnable repair = cluster.begin(Kind.SWITCH_OUTAGE, "n1");
       cluster.machine("n1").killDaemon();
@@ -87,7 +94,7 @@ class RestartInSplitTest {
 
       repair.run();
 
-      assertOnlyFenced(cluster, "n2");
+      assertOnlyFenced(cluster, fenced);
     }
   }
 }
