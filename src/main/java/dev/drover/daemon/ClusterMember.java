@@ -594,12 +594,14 @@ public final class ClusterMember
     parts.failureDetector.heartbeatsChanged(peer, isReachable);
     if (!isReachable) {
       context.statistics().heartbeatsLost(peer.name());
+      parts.hypervisors.begin(peer.name());
       parts
           .membership
           .lossConfirmation()
           .nodeUnreachable(peer.name(), parts.failureDetector.heartbeatTimeout());
       return;
     }
+    parts.hypervisors.end(peer.name());
     runtime.fencingService.nodeReachable(peer.name());
     parts.membership.lossConfirmation().nodeReachable(peer.name());
     parts.pair.nodeReachable(peer.name());
@@ -616,6 +618,7 @@ public final class ClusterMember
   }
 
   void nodeLost(PeerIdentity peer) {
+    parts.hypervisors.end(peer.name());
     ActiveLeader leader = activeLeader();
     if (leader != null && context.site().nodeList().wasRemoved(peer.name())) {
       // It may have been assigned to fence another node.
@@ -789,6 +792,7 @@ public final class ClusterMember
     isClosed = true;
     parts.health.close();
     parts.failureDetector.close();
+    parts.hypervisors.close();
     parts.nodeWorker.close();
     parts.alerts.close();
     parts.pair.close();

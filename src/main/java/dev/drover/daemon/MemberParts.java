@@ -1,5 +1,6 @@
 package dev.drover.daemon;
 
+import dev.drover.daemon.membership.HypervisorPoller;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.ConfigurationTextReader.CachedConfigurationReader;
 import dev.drover.controller.transition.RequestedFencing;
@@ -78,6 +79,7 @@ final class MemberParts {
   final HealthExchange health;
   final RestartAllowance restartAllowance;
   final FailureDetector failureDetector;
+  final HypervisorPoller hypervisors;
   final NodeWorker nodeWorker;
   final WatchdogLeaseRequester leaseRequester;
   final Pair pair;
@@ -135,7 +137,8 @@ final class MemberParts {
                         ? Optional.of(
                             "it has given up its vote, so the other member may have continued alone")
                         : Optional.ofNullable(disk.problem())
-                            .map(problem -> problem.describe("it"))));
+                            .map(problem -> problem.describe("it"))),
+ messaging.protocolVersions());
     StartupLogSelection log = membership.log();
     faultyNodes = new FaultyNodes(context, member::reachabilityChanged, member::announceLeadership);
     health = new HealthExchange(context, membership, messaging, disk, faultyNodes);
@@ -156,6 +159,14 @@ final class MemberParts {
                     || RequestedFencing.operator(replicatedState.current().state(), peer.name())
                         .isPresent(),
             member::nodeLost);
+    hypervisors =
+        new HypervisorPoller(
+            context,
+            replicatedState,
+            rules::plannerForReports,
+            membership.nodeTimeout(),
+            failureDetector,
+            fencing.powerStatus());
 
     nodeWorker = runtime.createWorker(sender, member::operationEnded);
     // A leader that was deposed while this member was down may announce itself first.

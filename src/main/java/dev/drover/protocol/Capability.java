@@ -15,7 +15,10 @@ public enum Capability {
   STORED_RULES(8),
 
   /** Members give a cluster file its defaults, such as monitors and retries. */
-  FILE_DEFAULTS(8);
+  FILE_DEFAULTS(8),
+
+  /** Members wait longer for a silent node whose fencing device is a hypervisor. */
+  VIRTUAL_NODE_TIMEOUT(8);
 
   /** The oldest release whose nodes and commands are supported. */
   public static final String OLDEST_RELEASE = "0.7.0";

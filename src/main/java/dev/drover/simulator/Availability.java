@@ -141,8 +141,7 @@ public final class Availability {
       endOutage(time);
     } else if (roles.isEmpty() && downSince == null) {
       downSince = hasRole ? time : findOutageStart(time);
-      detectionDelay =
-          isSilenced(step, time) ? DetectionDelay.of(step.configuration(), time) : Duration.ZERO;
+      detectionDelay = findDetectionDelay(step, time);
     }
     servingNodes = roles.keySet();
     state = isHealthy && roles.isEmpty() ? State.WITHOUT_INSTANCE : judge(hasRole, isReachable);
@@ -205,18 +204,21 @@ public final class Availability {
   }
 
   /**
-   * Whether a serving node has just lost its power or its network. An event during an action does
+   * Returns the wait for a serving node that has just lost its power or its network. An event during an action does
    * not count, because that is also how the other outcome of a fencing race is simulated.
    */
-  private boolean isSilenced(StepReport step, Instant time) {
+  private Duration findDetectionDelay(StepReport step, Instant time) {
     return step.appliedEvents().stream()
         .filter(applied -> applied.time().equals(time))
         .map(AppliedEvent::event)
         .filter(step.step().events()::contains)
-        .anyMatch(
+        .filter(
             event ->
                 (event instanceof NodeEvent.LosesPower loss && servingNodes.contains(loss.node()))
                     || (event instanceof ScenarioEvent.NetworkSplits split
-                        && split.withoutReach().stream().anyMatch(servingNodes::contains)));
+                        && split.withoutReach().stream().anyMatch(servingNodes::contains)))
+        .map(event -> DetectionDelay.of(event, step.configuration(), time))
+        .max(Duration::compareTo)
+        .orElse(Duration.ZERO);
   }
 }

@@ -148,7 +148,7 @@ final class EventApplier {
     appliedEvents.add(new AppliedEvent(machines.clock(), event));
     faults.log().add(event);
     if (DetectionDelay.appliesTo(event)) {
-      noteDetectionDelay();
+      noteDetectionDelay(event);
     }
     if (event instanceof NodeEvent nodeEvent) {
       applyNodeEvent(nodeEvent);
@@ -196,8 +196,8 @@ final class EventApplier {
     }
   }
 
-  private void noteDetectionDelay() {
-    Duration delay = DetectionDelay.of(world.configuration(), machines.clock());
+  private void noteDetectionDelay(ScenarioEvent event) {
+    Duration delay = DetectionDelay.of(event, world.configuration(), machines.clock());
     if (!delay.isZero()) {
       world
           .log()

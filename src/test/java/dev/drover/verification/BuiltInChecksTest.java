@@ -301,6 +301,8 @@ class BuiltInChecksTest {
           reports("fixed-fencing-delay", "b", NO_DELAY, "\"b:2\" => \"b:2\", delay: 10")
               .unless(WITH_WITNESS),
           reports("node-timeout-unstated", "", new SiteNodeTimeout(20_000)).fixed(),
+          reports("node-timeout-unstated", "", new SiteNodeTimeout(3_000)).unless(VIRTUAL),
+          reports("node-timeout-unstated", "", VIRTUAL, new SiteNodeTimeout(20_000)).fixed(),
           reports("no-stickiness", "site", "resource-stickiness: 100 => resource-stickiness: 0")
               .butNot("resource-stickiness: 100,  => "),
           reports("no-migration-threshold", "db-clone", ", migration-threshold: 5 => ", Change.CIB)

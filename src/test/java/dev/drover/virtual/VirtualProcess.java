@@ -24,6 +24,11 @@ public final class VirtualProcess {
   private boolean isPaused;
   private @Nullable String pausedThread;
 
+  /** The time that the monotonic clock leaves out, including the rest of its present stop. */
+  private long skippedNanos;
+
+  private long clockContinuesAt;
+
   public VirtualProcess(VirtualTime time, String machine) {
     this.machine = machine;
     this.time = time;
@@ -82,6 +87,30 @@ public final class VirtualProcess {
   /** Discards all tasks. Nothing is closed. */
   public void kill() {
     isAlive = false;
+  }
+
+  /** Stops the monotonic clock and its timers for some time, as some hypervisors do. */
+  public void stopClock(Duration duration) {
+    skippedNanos += duration.toNanos();
+    clockContinuesAt = time.nanos() + duration.toNanos();
+  }
+
+  /** Returns the time of the monotonic clock. */
+  public long monotonicNanos() {
+    return Math.max(time.nanos(), clockContinuesAt) - skippedNanos;
+  }
+
+  /** Runs a task when the monotonic clock reaches a time. */
+  void at(long dueNanos, Runnable task) {
+    time.afterNanos(
+        dueNanos + skippedNanos - time.nanos(),
+        () -> {
+          if (monotonicNanos() < dueNanos) {
+            at(dueNanos, task);
+          } else {
+            task.run();
+          }
+        });
   }
 
   public void pause() {

@@ -154,8 +154,8 @@ public final class VirtualThread extends AbstractExecutorService
     }
 
     private void start(long delayNanos) {
-      dueNanos = time.nanos() + delayNanos;
-      time.afterNanos(delayNanos, () -> executeNow(this::run));
+      dueNanos = process.monotonicNanos() + delayNanos;
+      process.at(dueNanos, () -> executeNow(this::run));
     }
 
     private void run() {
@@ -169,7 +169,7 @@ public final class VirtualThread extends AbstractExecutorService
 
     @Override
     public long getDelay(TimeUnit unit) {
-      return unit.convert(dueNanos - time.nanos(), TimeUnit.NANOSECONDS);
+      return unit.convert(dueNanos - process.monotonicNanos(), TimeUnit.NANOSECONDS);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.drover.daemon.execution;
 
+import dev.drover.fencing.device.PowerStatusQueries;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
@@ -240,6 +241,11 @@ public final class FencingService implements AutoCloseable {
     FencingRequest request = assignment.toRequest("");
     return fencingExecutor.hasDeviceFor(
         request.node(), request.excludedDevices(), request.timeout());
+  }
+
+  /** Returns the queries of the power status, which make way for any fencing. */
+  public PowerStatusQueries powerStatus() {
+    return runner.queries();
   }
 
   void cancelExaminations() {

@@ -188,6 +188,11 @@ public final class FailureDetector {
     }
   }
 
+  /** Returns whether a node's machine does not answer, and its node timeout has not ended. */
+  boolean isWaitingForMachine(String node) {
+    return silentMachines.stream().anyMatch(peer -> peer.name().equals(node));
+  }
+
   /** Ends the node timeout of a machine that does not answer, because it is known to be off. */
   public void stopWaitingFor(String node) {
     for (PeerIdentity peer : List.copyOf(silentMachines)) {
@@ -267,7 +272,7 @@ public final class FailureDetector {
             List.of(
                 returnTimeout.minus(waited),
                 timeToRestart(peer, daemon, waited),
-                nodeTimeout.get().minus(silence)));
+                nodeTimeout.of(peer.name()).minus(silence)));
     silentMachines.remove(peer);
     if (left.isNegative() || left.isZero() || isFaulty.test(peer)) {
       unanswered.remove(peer);

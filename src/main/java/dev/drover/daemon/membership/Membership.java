@@ -1,5 +1,8 @@
 package dev.drover.daemon.membership;
 
+import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.protocol.Capability;
+import dev.drover.raft.replica.RaftReplica;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.raft.replica.LogStore;
@@ -15,13 +18,16 @@ public record Membership(
     NodeLossConfirmation lossConfirmation,
     NodeTimeout nodeTimeout) {
   /** Creates the parts of a member that has opened no log, and knows no other node. */
-  public static Membership create(NodeContext context, ReplicatedState state, LogStore store) {
+  public static Membership create(NodeContext context, ReplicatedState state, LogStore store, NodeProtocolVersions versions) {
     SiteConfiguration site = context.site();
     StartupLogSelection log = new StartupLogSelection(context::site, store, context.logger());
     VoterReachability voters = new VoterReachability(context::site, log);
     NodeTimeout timeout =
         new NodeTimeout(
-            context::site, () -> state.current().state().configuration(), context.clock());
+            context::site, () -> state.current().state().configuration(),
+            () -> findPair(context.site(), log, voters),
+            member -> versions.isUnderstoodBy(member, Capability.VIRTUAL_NODE_TIMEOUT),
+            context.clock());
     return new Membership(
         log,
         new ReachableNodes(context::site),
@@ -33,5 +39,16 @@ public record Membership(
             context.monotonicClock(),
             context.pauses()),
         timeout);
+  }
+
+  /** Two voters are still a pair while the site files list a third one that is being added. */
+  private static List<String> findPair(
+      SiteConfiguration site, StartupLogSelection log, VoterReachability voters) {
+    if (site.members().size() <= 2) {
+      return site.memberNames();
+    }
+    RaftReplica replica = log.replica();
+    boolean isPair = replica != null && log.intendedVoters() <= 2 && replica.isTwoMemberCluster();
+    return isPair ? voters.names() : List.of();
   }
 }

@@ -1,5 +1,11 @@
 package dev.drover.daemon.membership;
 
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import java.util.function.Predicate;
+import dev.drover.scheduler.facts.NodeTimeouts;
+import dev.drover.protocol.Capability;
+import dev.drover.devices.FencingDevice;
 import dev.drover.model.DurationFormat;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.Configuration;
@@ -32,35 +38,72 @@ public final class NodeTimeout {
 
   private final Supplier<SiteConfiguration> site;
   private final Supplier<Configuration> configuration;
+  private final Supplier<List<String>> pair;
+  private final Predicate<String> knowsVirtualMachines;
   private final InstantSource clock;
   private final Deque<NearMiss> nearMisses = new ArrayDeque<>();
+  private @Nullable NodeTimeouts configured;
 
+  /**
+   * Creates an instance that remembers no pause.
+   *
+   * @param pair returns the members of a pair; nothing in a larger cluster
+   * @param knowsVirtualMachines whether a member has reported {@link
+   *     Capability#VIRTUAL_NODE_TIMEOUT}
+   */
   public NodeTimeout(
       Supplier<SiteConfiguration> site,
       Supplier<Configuration> configuration,
+      Supplier<List<String>> pair,
+      Predicate<String> knowsVirtualMachines,
       InstantSource clock) {
     this.site = site;
     this.configuration = configuration;
+    this.pair = pair;
+    this.knowsVirtualMachines = knowsVirtualMachines;
     this.clock = clock;
   }
 
-  /** Returns the cluster option, or else the site's period; at least the timeout of heartbeats. */
+  /**
+   * Returns the longest timeout of any member. It applies to both members of a pair, because their
+   * turns to fence assume that they notice a split together.
+   */
   public Duration get() {
-    String text =
-        SettingResolver.resolve(
-                configuration.get().options(), ConditionContext.atTime(clock.instant()))
-            .getOrDefault(Configuration.NODE_TIMEOUT, "0");
-    long millis =
-        Math.min(DurationParser.parseMillisOrZero(text), SiteConfiguration.Timeouts.MAX.toMillis());
+    List<String> both = pair.get();
+    if (both.isEmpty()) {
+      return longestOf(site.get().memberNames());
+    }
+    return longestOf(both.stream().allMatch(knowsVirtualMachines) ? both : List.of());
+  }
+
+  /** Returns the timeout of a node, which is at least that of heartbeats. */
+  public Duration of(String node) {
+    return pair.get().contains(node) ? get() : longestOf(List.of(node));
+  }
+
+  private Duration longestOf(List<String> nodes) {
     return Collections.max(
         List.of(
-            millis > 0 ? Duration.ofMillis(millis) : site.get().timeouts().machine(),
+            configured().longestOf(nodes, site.get().timeouts().machine(), clock.instant()),
             site.get().heartbeat().timeout()));
+  }
+
+  /** Returns the hypervisors that may fence a node. */
+  List<FencingDevice> hypervisorsOf(String node) {
+    return configured().hypervisorsOf(node);
+  }
+
+  private NodeTimeouts configured() {
+    Configuration current = configuration.get();
+    if (configured == null || !configured.configuration().equals(current)) {
+      configured = new NodeTimeouts(current, clock.instant());
+    }
+    return configured;
   }
 
   /** Handles the return of a node whose machine has not answered. */
   void returned(String node, Duration silence) {
-    if (isNearMiss(silence)) {
+    if (isNearMiss(node, silence)) {
       nearMisses.add(new NearMiss(node, silence, clock.instant()));
       if (nearMisses.size() > NEAR_MISSES_FOR_ADVICE) {
         nearMisses.remove();
@@ -68,20 +111,25 @@ public final class NodeTimeout {
     }
   }
 
-  private boolean isNearMiss(Duration silence) {
-    return silence.multipliedBy(2).compareTo(get()) > 0;
+  private boolean isNearMiss(String node, Duration silence) {
+    return silence.multipliedBy(2).compareTo(of(node)) > 0;
   }
 
   /** Advises a longer timeout after several near misses, until it has been raised. */
   public Optional<ClusterProblem> advice() {
     Instant oldest = clock.instant().minus(MEMORY);
-    nearMisses.removeIf(miss -> miss.time.isBefore(oldest) || !isNearMiss(miss.silence));
+    nearMisses.removeIf(miss -> miss.time.isBefore(oldest) || !isNearMiss(miss.node, miss.silence));
     if (nearMisses.size() < NEAR_MISSES_FOR_ADVICE) {
       return Optional.empty();
     }
     NearMiss longest = Collections.max(nearMisses, Comparator.comparing(NearMiss::silence));
-    long advised =
-        Math.min(3 * (longest.silence.toSeconds() + 1), SiteConfiguration.Timeouts.MAX.toSeconds());
+    // The option would also replace the longer timeout of a virtual machine.
+    Duration ofAnyNode =
+        longestOf(
+            Stream.concat(site.get().memberNames().stream(), site.get().workerNodes().stream())
+                .toList());
+    long needed = Math.max(3 * (longest.silence.toSeconds() + 1), ofAnyNode.toSeconds());
+    long advised = Math.min(needed, SiteConfiguration.Timeouts.MAX.toSeconds());
     return Optional.of(
         ClusterProblem.warning(
             ProblemId.NODE_TIMEOUT_TIGHT,
@@ -91,7 +139,7 @@ public final class NodeTimeout {
                     nearMisses.size(),
                     longest.node,
                     DurationFormat.format(longest.silence),
-                    DurationFormat.format(get())),
+                    DurationFormat.format(of(longest.node))),
             RemedyKind.SET_CLUSTER_OPTION.of(Configuration.NODE_TIMEOUT, advised + "s")));
   }
 }

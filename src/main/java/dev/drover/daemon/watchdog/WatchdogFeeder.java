@@ -103,7 +103,8 @@ public final class WatchdogFeeder implements AutoCloseable {
       return;
     }
     Duration interval = current.timeout.dividedBy(FEEDS_PER_TIMEOUT);
-    BooleanSupplier isHealthy = healthCheck.apply(current.timeout.dividedBy(2));
+    Duration limit = current.timeout.dividedBy(2);
+    BooleanSupplier isHealthy = new PauseTolerantCheck(healthCheck.apply(limit), limit, timer);
     try {
       watchdog =
           KernelWatchdog.arm(

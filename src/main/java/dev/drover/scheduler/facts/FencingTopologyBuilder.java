@@ -1,5 +1,6 @@
 package dev.drover.scheduler.facts;
 
+import java.util.List;
 import dev.drover.devices.FencingDeviceReader;
 import dev.drover.devices.FencingDeviceReader.ParsedDevice;
 import dev.drover.devices.FencingTopology;
@@ -26,15 +27,19 @@ public final class FencingTopologyBuilder {
    * @param time decides which configured attributes are valid
    */
   public static FencingTopology build(ClusterState state, Instant time) {
+    return build(state.configuration(), state.status().nodes(), time);
+  }
+
+  static FencingTopology build(Configuration configuration, List<NodeState> nodes, Instant time) {
     ConditionContext context = ConditionContext.atTime(time);
     Map<String, Map<String, String>> attributes = new HashMap<>();
-    for (NodeConfig node : state.configuration().nodes()) {
+    for (NodeConfig node : configuration.nodes()) {
       attributes.put(node.name(), SettingResolver.resolve(node.attributes(), context));
     }
-    for (NodeState node : state.status().nodes()) {
+    for (NodeState node : nodes) {
       attributes.computeIfAbsent(node.name(), name -> new HashMap<>()).putAll(node.attributes());
     }
-    return new FencingTopology(state.configuration().fencingLevels(), attributes);
+    return new FencingTopology(configuration.fencingLevels(), attributes);
   }
 
   /** Reads the fencing devices of a configuration. */

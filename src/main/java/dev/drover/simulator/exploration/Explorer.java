@@ -212,8 +212,7 @@ public final class Explorer {
         "An operation takes 1 s, or its timeout if it hangs. Fencing takes 2 s after its delay.");
     Configuration configuration = start.scenario().cluster().configuration();
     assumptions.addAll(SimulatedPostgresqlAgent.assumptions(configuration));
-    Duration delay = DetectionDelay.of(configuration, start.scenario().startTime());
-    String when = delay.isZero() ? "at once" : "after " + DurationFormat.format(delay);
+    String when = DetectionDelay.describe(configuration, start.scenario().startTime());
     assumptions.add("A lost node is noticed %s, and a fenced one stays off.".formatted(when));
     assumptions.add(describeVotes(configuration));
     if (CheckConfig.in(configuration).findAny().isPresent()) {

@@ -36,7 +36,7 @@ final class ClockWarnings {
 
   /** Finds a time limit or a period that leaves no room for {@code node-timeout}. */
   private static Optional<ScenarioWarning> findEarlyReaction(AppliedEvent loss, StepReport step) {
-    Duration timeout = DetectionDelay.of(step.configuration(), loss.time());
+    Duration timeout = DetectionDelay.of(loss.event(), step.configuration(), loss.time());
     List<AppliedEvent> later = eventsAfter(loss, step);
     if (timeout.isZero()
         || later.stream().anyMatch(applied -> applied.event() instanceof NodeEvent.ConfirmedOff)

@@ -2,6 +2,7 @@ package dev.drover.daemon.membership;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeEventLoop;
@@ -44,7 +45,7 @@ class FailureDetectorTest {
       FailureDetector detector =
           new FailureDetector(
               () -> site,
-              new NodeTimeout(() -> site, () -> Configuration.EMPTY, InstantSource.system()),
+              new NodeTimeout(() -> site, () -> Configuration.EMPTY, List::of, member -> true, InstantSource.system()),
               loop,
               new PauseDetector(InstantSource.fixed(Instant.EPOCH)),
               (address, timeout) -> CompletableFuture.completedFuture(HostProbe.Result.REFUSED),

@@ -50,7 +50,7 @@ class PausedFailureDetectorTest {
     FailureDetector detector =
         new FailureDetector(
             () -> site,
-            new NodeTimeout(() -> site, () -> Configuration.EMPTY, clock),
+            new NodeTimeout(() -> site, () -> Configuration.EMPTY, List::of, member -> true, clock),
             new NodeEventLoop(process.newThread("loop"), logger),
             pauses,
             (address, timeout) -> CompletableFuture.completedFuture(answer),

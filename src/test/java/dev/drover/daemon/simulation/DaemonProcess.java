@@ -108,7 +108,7 @@ public final class DaemonProcess implements DaemonEnvironment {
 
       @Override
       public InstantSource monotonicClock() {
-        return () -> Instant.ofEpochSecond(0, time.nanos());
+        return () -> Instant.ofEpochSecond(0, threads.monotonicNanos());
       }
 
       @Override

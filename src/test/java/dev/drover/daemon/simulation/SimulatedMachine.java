@@ -425,6 +425,13 @@ public final class SimulatedMachine implements Closeable {
         });
   }
 
+  /** Lets the daemon's monotonic clock leave out a {@link #pause} that begins now. */
+  public void stopClock(Duration duration) {
+    if (process != null) {
+      process.threads.stopClock(duration);
+    }
+  }
+
   /** Does {@code systemctl stop}. */
   public void shutDown() {
     isUnitActive = false;

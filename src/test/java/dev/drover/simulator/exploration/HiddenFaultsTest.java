@@ -104,6 +104,27 @@ class HiddenFaultsTest {
   }
 
   @Test
+  void virtualMachineIsAwaitedUnlessItIsOff() throws InputException {
+    String virtual = PAIR.replace("fence_ipmilan", "fence_virsh");
+    assertThat(rows(virtual + "options: {node-timeout: 1min}", Fault.Kind.POWER_LOSS))
+        .contains("a loses power: moves to b, 3 s");
+    String delayed =
+        virtual.replace("migration-threshold: 1", "priority: 10")
+            + "options: {priority-fencing-delay: 15s}";
+    assertThat(rows(delayed, Fault.Kind.NETWORK_LOSS))
+        .contains("a loses its network: moves to b, 28 s");
+  }
+
+  @Test
+  void physicalMemberOfAPairHasTheTimeoutOfItsVirtualPartner() throws InputException {
+    String mixed =
+        PAIR.replace(
+            "constraints:",
+            "  - {primitive: host, agent: \"stonith:fence_virsh\", parameters: {pcmk_host_list: b}}\nconstraints:");
+    assertThat(rows(mixed, Fault.Kind.POWER_LOSS)).contains("a loses power: moves to b, 13 s");
+  }
+
+  @Test
   void serviceIsDownWhileItsMemberHasNoNetwork() throws InputException {
     String cluster =
         PAIR.replace("migration-threshold: 1", "priority: 10")
