@@ -131,8 +131,8 @@ cluster:
     type: duration
     default: "0"
     meaning: >-
-      How long a node may be silent before it counts as lost. With `0`, the timeouts in the site file apply. The maximum is
-      10 minutes.
+      How long a node may be silent before it counts as lost. With `0`, the timeouts in the site file apply, but at least 10 s
+      for a node whose fencing device is a hypervisor. The maximum is 10 minutes.
   node-pending-timeout:
     type: duration
     default: "0"

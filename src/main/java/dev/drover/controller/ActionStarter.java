@@ -174,6 +174,7 @@ final class ActionStarter {
           AssignmentMark.of(assignment.get()),
           now);
       MigrationTargets.operationStarted(status, operation, now);
+      MissedStarts.operationStarted(status, operation);
       ClaimRecorder.operationStarted(status, withDigest);
       if (round != null) {
         NotificationRecorder.recordSent(status, round, operation.instance(), action);

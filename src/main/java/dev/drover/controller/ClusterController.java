@@ -36,6 +36,7 @@ import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.SignerConflict;
 import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.protocol.FencingAssignment;
 import dev.drover.protocol.LeaderToken;
 import dev.drover.protocol.NodeReport;
@@ -595,6 +596,23 @@ public final class ClusterController implements ControlledCluster {
     OperationResult result = NodeStateUpdates.effectiveResult(updated, operationReport);
     finishOperation(pending, assignment, operation, result, now);
     foreignStarts.operationEnded(updated, operation, result, isForeignStart, now);
+    if (Boolean.TRUE.equals(assignment.wasDecidedAlone()) && operation.isExpectedResult(result)) {
+      recordActionWithoutLeader(operation);
+    }
+  }
+
+  /** A node that decides alone cannot restart what depends on its services elsewhere. */
+  private void recordActionWithoutLeader(PlannedOperation operation) {
+    TaskName task = operation.entry().task();
+    if (!task.isStartOrPromote() || dispatcher.decidesAlone()) {
+      return;
+    }
+    String node = operation.node();
+    List<NodeState> others =
+        state().status().nodes().stream().filter(other -> !other.name().equals(node)).toList();
+    current.edit(
+        status -> MissedStarts.record(status, node, operation.entry().historyName(), task, others));
+    planning.requestPlan();
   }
 
   /**
@@ -961,6 +979,7 @@ public final class ClusterController implements ControlledCluster {
       current.set(status.toState());
     }
     current.set(operationTracker.forgetFailures(state(), transition::includesFencing));
+    current.set(MissedStarts.removeSettled(state(), transition));
     memoryRecorder.recordDestinations(decision);
     handovers.decisionMade(decision.decision(), now);
     activeTransition = transition;

@@ -1,6 +1,5 @@
 package dev.drover.daemon;
 
-import dev.drover.daemon.membership.HypervisorPoller;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.ConfigurationTextReader.CachedConfigurationReader;
 import dev.drover.controller.transition.RequestedFencing;
@@ -27,6 +26,7 @@ import dev.drover.daemon.membership.DiskMonitor;
 import dev.drover.daemon.membership.FailureDetector;
 import dev.drover.daemon.membership.FaultyNodes;
 import dev.drover.daemon.membership.HealthExchange;
+import dev.drover.daemon.membership.HypervisorPoller;
 import dev.drover.daemon.membership.LogStatusExchange;
 import dev.drover.daemon.membership.MachineProbe;
 import dev.drover.daemon.membership.Membership;
@@ -138,7 +138,7 @@ final class MemberParts {
                             "it has given up its vote, so the other member may have continued alone")
                         : Optional.ofNullable(disk.problem())
                             .map(problem -> problem.describe("it"))),
- messaging.protocolVersions());
+            messaging.protocolVersions());
     StartupLogSelection log = membership.log();
     faultyNodes = new FaultyNodes(context, member::reachabilityChanged, member::announceLeadership);
     health = new HealthExchange(context, membership, messaging, disk, faultyNodes);

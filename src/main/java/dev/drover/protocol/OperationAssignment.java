@@ -13,14 +13,28 @@ import org.jspecify.annotations.Nullable;
  *     from 1 again
  * @param operation the operation, and what is needed to record its result
  * @param call what to call the resource agent with
+ * @param wasDecidedAlone true if the node has assigned this to itself without a leader; otherwise
+ *     null
  */
 public record OperationAssignment(
     LeaderToken token,
     long number,
     @StoredName("order") PlannedOperation operation,
-    PlannedAgentCall call) {
+    PlannedAgentCall call,
+    @Nullable Boolean wasDecidedAlone) {
   /** The variable of a call with the only start of its machine in which it may run. */
   public static final String REQUIRED_BOOT = "on_machine_start";
+
+  /** Creates an assignment of a leader. */
+  public OperationAssignment(
+      LeaderToken token, long number, PlannedOperation operation, PlannedAgentCall call) {
+    this(token, number, operation, call, null);
+  }
+
+  /** Returns the same assignment, marked as one of which no leader knows. */
+  public OperationAssignment decidedAlone() {
+    return new OperationAssignment(token, number, operation, call, true);
+  }
 
   /** Whether the leader has permitted this without knowing of the machine's present start. */
   public boolean isForOtherBoot(@Nullable String machineStartId) {
@@ -30,7 +44,7 @@ public record OperationAssignment(
 
   /** Returns the same assignment under a later token of the same leader. */
   public OperationAssignment withToken(LeaderToken newToken) {
-    return new OperationAssignment(newToken, number, operation, call);
+    return new OperationAssignment(newToken, number, operation, call, wasDecidedAlone);
   }
 
   /** Whether a result of one assignment answers the other. */

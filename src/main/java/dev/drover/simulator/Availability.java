@@ -204,8 +204,9 @@ public final class Availability {
   }
 
   /**
-   * Returns the wait for a serving node that has just lost its power or its network. An event during an action does
-   * not count, because that is also how the other outcome of a fencing race is simulated.
+   * Returns the wait for a serving node that has just lost its power or its network. An event
+   * during an action does not count, because that is also how the other outcome of a fencing race
+   * is simulated.
    */
   private Duration findDetectionDelay(StepReport step, Instant time) {
     return step.appliedEvents().stream()

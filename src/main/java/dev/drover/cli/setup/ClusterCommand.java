@@ -112,7 +112,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
         names = "--node-timeout",
         paramLabel = "TIME",
         description =
-            "How long a machine may not answer before it is fenced, from 1s to 10min (default: 1s).")
+            "How long a machine may not answer before it is fenced, from 1s to 10min (default: 1s). One that a hypervisor fences has at least 10s.")
     private String nodeTimeout = "1s";
 
     @Option(

@@ -82,6 +82,11 @@ public interface ActionDispatcher {
     return false;
   }
 
+  /** Whether a node decides only for itself, because no member leads. */
+  default boolean decidesAlone() {
+    return false;
+  }
+
   /** Whether a node will report what became of the operations that are recorded as running. */
   default boolean receivesReportsFrom(String node) {
     return true;

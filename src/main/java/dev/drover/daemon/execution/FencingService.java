@@ -1,6 +1,5 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.fencing.device.PowerStatusQueries;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
@@ -24,6 +23,7 @@ import dev.drover.fencing.agent.FenceAgentMetadataCache;
 import dev.drover.fencing.device.DeviceExaminer;
 import dev.drover.fencing.device.DeviceRunner;
 import dev.drover.fencing.device.FencingDeviceResourceAgent;
+import dev.drover.fencing.device.PowerStatusQueries;
 import dev.drover.fencing.device.TargetCheck;
 import dev.drover.format.xml.AgentMetadataReader;
 import dev.drover.model.config.Configuration;

@@ -76,7 +76,8 @@ final class ImpliedTimeouts implements ResourceAgent {
         assignment.token(),
         assignment.number(),
         assignment.operation(),
-        call.withTimeoutMs(timeout.toMillis()));
+        call.withTimeoutMs(timeout.toMillis()),
+        assignment.wasDecidedAlone());
   }
 
   void forget(String resource) {

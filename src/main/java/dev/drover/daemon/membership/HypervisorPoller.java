@@ -41,7 +41,8 @@ public final class HypervisorPoller {
   /**
    * Creates a poller that asks about no node.
    *
-   * @param planner returns a planner for any thread; its rules say which devices this member may use
+   * @param planner returns a planner for any thread; its rules say which devices this member may
+   *     use
    */
   public HypervisorPoller(
       NodeContext context,

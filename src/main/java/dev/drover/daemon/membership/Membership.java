@@ -1,11 +1,11 @@
 package dev.drover.daemon.membership;
 
-import dev.drover.daemon.messaging.NodeProtocolVersions;
-import dev.drover.protocol.Capability;
-import dev.drover.raft.replica.RaftReplica;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.protocol.Capability;
 import dev.drover.raft.replica.LogStore;
+import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.util.Collections;
 import java.util.List;
@@ -18,13 +18,15 @@ public record Membership(
     NodeLossConfirmation lossConfirmation,
     NodeTimeout nodeTimeout) {
   /** Creates the parts of a member that has opened no log, and knows no other node. */
-  public static Membership create(NodeContext context, ReplicatedState state, LogStore store, NodeProtocolVersions versions) {
+  public static Membership create(
+      NodeContext context, ReplicatedState state, LogStore store, NodeProtocolVersions versions) {
     SiteConfiguration site = context.site();
     StartupLogSelection log = new StartupLogSelection(context::site, store, context.logger());
     VoterReachability voters = new VoterReachability(context::site, log);
     NodeTimeout timeout =
         new NodeTimeout(
-            context::site, () -> state.current().state().configuration(),
+            context::site,
+            () -> state.current().state().configuration(),
             () -> findPair(context.site(), log, voters),
             member -> versions.isUnderstoodBy(member, Capability.VIRTUAL_NODE_TIMEOUT),
             context.clock());

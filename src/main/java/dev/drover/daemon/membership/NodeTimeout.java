@@ -1,19 +1,13 @@
 package dev.drover.daemon.membership;
 
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.util.function.Predicate;
-import dev.drover.scheduler.facts.NodeTimeouts;
-import dev.drover.protocol.Capability;
 import dev.drover.devices.FencingDevice;
 import dev.drover.model.DurationFormat;
-import dev.drover.model.DurationParser;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.RemedyKind;
-import dev.drover.scheduler.conditions.ConditionContext;
-import dev.drover.scheduler.conditions.SettingResolver;
+import dev.drover.protocol.Capability;
+import dev.drover.scheduler.facts.NodeTimeouts;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +18,10 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Knows how long a node may be silent before it is lost, and when one almost was. On the event loop

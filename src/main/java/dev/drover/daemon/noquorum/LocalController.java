@@ -201,7 +201,7 @@ public final class LocalController implements ActionDispatcher {
   public void startOperation(OperationAssignment assignment) {
     PlannedOperation operation = assignment.operation();
     if (mayRun(operation)) {
-      nodeWorker.executor().startOperation(assignment);
+      nodeWorker.executor().startOperation(assignment.decidedAlone());
     } else {
       String reason =
           operation.node().equals(context.node())
@@ -245,6 +245,11 @@ public final class LocalController implements ActionDispatcher {
   @Override
   public void cancelFencing(FencingAssignment assignment) {
     // No fencing is started here.
+  }
+
+  @Override
+  public boolean decidesAlone() {
+    return true;
   }
 
   @Override

@@ -184,7 +184,7 @@ final class SurvivorController implements ActionDispatcher, TransitionListener {
 
   @Override
   public void startOperation(OperationAssignment assignment) {
-    nodeWorker.executor().startOperation(assignment);
+    nodeWorker.executor().startOperation(assignment.decidedAlone());
   }
 
   @Override
@@ -208,6 +208,11 @@ final class SurvivorController implements ActionDispatcher, TransitionListener {
   @Override
   public void cancelFencing(FencingAssignment assignment) {
     // No fencing is started here.
+  }
+
+  @Override
+  public boolean decidesAlone() {
+    return true;
   }
 
   @Override

@@ -19,7 +19,8 @@ final class PauseTolerantCheck implements BooleanSupplier {
   /**
    * Wraps a check.
    *
-   * @param limit the time in which the daemon must respond; checks normally follow each other sooner
+   * @param limit the time in which the daemon must respond; checks normally follow each other
+   *     sooner
    */
   PauseTolerantCheck(BooleanSupplier responds, Duration limit, TaskTimer timer) {
     this.responds = responds;

@@ -43,6 +43,18 @@ public record ResourceHistory(
   /** The attribute with the node on which the cluster ran the unit when it also started here. */
   public static final String COPY_OF = "copy-of";
 
+  /** The attribute that is {@code 1} if the node has started the resource without a leader. */
+  public static final String STARTED_ALONE = "started-alone";
+
+  /** The attribute that is {@code 1} if the node has promoted the resource without a leader. */
+  public static final String PROMOTED_ALONE = "promoted-alone";
+
+  /**
+   * The attribute that is {@code 1} if the resource kept running here while another node started or
+   * promoted something without a leader.
+   */
+  public static final String MISSED_START = "missed-start";
+
   private static final Comparator<OperationRecord> EARLIEST_FIRST =
       Comparator.comparing((OperationRecord each) -> each.runningTask() != null)
           .thenComparingInt(OperationRecord::callId);

@@ -259,6 +259,7 @@ public final class DecisionInput {
     facts.addAll(MigrationFacts.of(nodes, histories));
     facts.addAll(MigrationFacts.findUnsettled(nodes, histories));
     facts.addAll(ForeignStartFacts.of(nodes, histories));
+    facts.addAll(MissedStartFacts.of(histories));
     facts.addAll(fencingDeviceDefinitions(parameters()));
     facts.addAll(failCounts);
     facts.addAll(FailCountFacts.timesOf(nodes, resources, state.status().memory().clockLag()));

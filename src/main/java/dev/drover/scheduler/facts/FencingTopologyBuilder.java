@@ -1,6 +1,5 @@
 package dev.drover.scheduler.facts;
 
-import java.util.List;
 import dev.drover.devices.FencingDeviceReader;
 import dev.drover.devices.FencingDeviceReader.ParsedDevice;
 import dev.drover.devices.FencingTopology;
@@ -13,6 +12,7 @@ import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;

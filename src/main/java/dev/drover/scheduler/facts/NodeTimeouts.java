@@ -1,12 +1,12 @@
 package dev.drover.scheduler.facts;
 
-import dev.drover.model.config.RemoteNodes;
 import dev.drover.devices.FencingDevice;
 import dev.drover.devices.FencingDevice.DeviceHosts;
 import dev.drover.devices.FencingDeviceReader.ParsedDevice;
 import dev.drover.devices.FencingTopology;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.fact.FenceAgentKind;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;

@@ -1,22 +1,18 @@
 package dev.drover.simulator.cluster;
 
-import java.util.Comparator;
-import java.util.List;
-import dev.drover.model.config.StatedWitnesses;
-import dev.drover.model.config.NodeConfig;
-import dev.drover.scheduler.facts.NodeTimeouts;
 import dev.drover.model.DurationFormat;
-import dev.drover.model.DurationParser;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
+import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.SettingSet;
-import dev.drover.scheduler.conditions.ConditionContext;
-import dev.drover.scheduler.conditions.SettingResolver;
+import dev.drover.model.config.StatedWitnesses;
+import dev.drover.scheduler.facts.NodeTimeouts;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
-import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 

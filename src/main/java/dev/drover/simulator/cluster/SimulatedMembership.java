@@ -136,6 +136,7 @@ public final class SimulatedMembership {
               .forEach(node -> world.pair().daemonReturns(partition, node));
         }
         updateMembers(partition, first.members, newMembers, reports, hasQuorum);
+        recordStartsDuringSplit(partition, parents);
         after.add(partition);
       }
     }
@@ -143,6 +144,20 @@ public final class SimulatedMembership {
         .filter(partition -> !after.contains(partition))
         .forEach(partition -> partition.leader().close());
     partitions = after;
+  }
+
+  /** Only a side without a leader starts services alone: one without quorum, or half a pair. */
+  private static void recordStartsDuringSplit(Partition united, List<PartitionSnapshot> parents) {
+    for (PartitionSnapshot side : parents) {
+      for (PartitionSnapshot other : parents) {
+        boolean hadLeader = side.state.status().quorate() && !other.state.status().quorate();
+        if (!side.partition.equals(other.partition) && !hadLeader) {
+          side.state.status().nodes().stream()
+              .filter(node -> side.members.contains(node.name()) && united.contains(node.name()))
+              .forEach(node -> StartsDuringSplit.record(united, node, other.state, other.members));
+        }
+      }
+    }
   }
 
   /** Records that members join now if they were apart from the partition that had quorum. */

@@ -2,7 +2,6 @@ package dev.drover.daemon.membership;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.List;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeEventLoop;
@@ -19,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +45,12 @@ class FailureDetectorTest {
       FailureDetector detector =
           new FailureDetector(
               () -> site,
-              new NodeTimeout(() -> site, () -> Configuration.EMPTY, List::of, member -> true, InstantSource.system()),
+              new NodeTimeout(
+                  () -> site,
+                  () -> Configuration.EMPTY,
+                  List::of,
+                  member -> true,
+                  InstantSource.system()),
               loop,
               new PauseDetector(InstantSource.fixed(Instant.EPOCH)),
               (address, timeout) -> CompletableFuture.completedFuture(HostProbe.Result.REFUSED),

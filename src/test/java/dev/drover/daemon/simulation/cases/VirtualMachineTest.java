@@ -2,12 +2,12 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.levels.TestLevel;
 import dev.drover.daemon.simulation.ReportedVersions;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -85,7 +85,8 @@ class VirtualMachineTest {
   @ValueSource(ints = {2, 3})
   void machineThatStaysOnIsFencedAfterTenSeconds(int members) {
     try (ScriptedCluster cluster = startVirtual(members)) {
-      assertThat(secondsUntilFencingOfIsolated(cluster, cluster.awaitFollower())).isBetween(9L, 13L);
+      assertThat(secondsUntilFencingOfIsolated(cluster, cluster.awaitFollower()))
+          .isBetween(9L, 13L);
     }
   }
 
@@ -152,7 +153,8 @@ class VirtualMachineTest {
       ScriptedCluster cluster, boolean isLeader, boolean clockJumps) {
     long stops = cluster.countCalls("stop");
     for (int millis : List.of(1_200, 2_500, 4_100, 6_300, 8_000)) {
-      pause(cluster, isLeader ? cluster.awaitLeader() : cluster.awaitFollower(), millis, clockJumps);
+      pause(
+          cluster, isLeader ? cluster.awaitLeader() : cluster.awaitFollower(), millis, clockJumps);
     }
     cluster.assertFenced();
     assertThat(cluster.countCalls("stop")).as(cluster::log).isEqualTo(stops);
