@@ -26,6 +26,7 @@ import dev.drover.daemon.membership.DiskMonitor;
 import dev.drover.daemon.membership.FailureDetector;
 import dev.drover.daemon.membership.FaultyNodes;
 import dev.drover.daemon.membership.HealthExchange;
+import dev.drover.daemon.membership.HypervisorPoller;
 import dev.drover.daemon.membership.LogStatusExchange;
 import dev.drover.daemon.membership.MachineProbe;
 import dev.drover.daemon.membership.Membership;
@@ -80,6 +81,7 @@ final class MemberParts {
   final HealthExchange health;
   final RestartAllowance restartAllowance;
   final FailureDetector failureDetector;
+  final HypervisorPoller hypervisors;
   final NodeWorker nodeWorker;
   final WatchdogLeaseRequester leaseRequester;
   final Pair pair;
@@ -139,7 +141,8 @@ final class MemberParts {
                         ? Optional.of(
                             "it has given up its vote, so the other member may have continued alone")
                         : Optional.ofNullable(disk.problem())
-                            .map(problem -> problem.describe("it"))));
+                            .map(problem -> problem.describe("it"))),
+            messaging.protocolVersions());
     StartupLogSelection log = membership.log();
     faultyNodes = new FaultyNodes(context, member::reachabilityChanged, member::announceLeadership);
     health = new HealthExchange(context, membership, messaging, disk, faultyNodes);
@@ -160,6 +163,14 @@ final class MemberParts {
                     || RequestedFencing.operator(replicatedState.current().state(), peer.name())
                         .isPresent(),
             member::nodeLost);
+    hypervisors =
+        new HypervisorPoller(
+            context,
+            replicatedState,
+            rules::plannerForReports,
+            membership.nodeTimeout(),
+            failureDetector,
+            fencing.powerStatus());
 
     nodeWorker = runtime.createWorker(sender, member::operationEnded);
     // A leader that was deposed while this member was down may announce itself first.

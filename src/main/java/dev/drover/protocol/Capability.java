@@ -18,7 +18,10 @@ public enum Capability {
   FILE_DEFAULTS(8),
 
   /** The members of a pair fence in the slots that their logs name. */
-  FENCING_SLOTS(8);
+  FENCING_SLOTS(8),
+
+  /** Members wait longer for a silent node whose fencing device is a hypervisor. */
+  VIRTUAL_NODE_TIMEOUT(8);
 
   /** The oldest release whose nodes and commands are supported. */
   public static final String OLDEST_RELEASE = "0.7.0";

@@ -26,6 +26,7 @@ import dev.drover.fencing.agent.FenceAgentMetadataCache;
 import dev.drover.fencing.device.DeviceExaminer;
 import dev.drover.fencing.device.DeviceRunner;
 import dev.drover.fencing.device.FencingDeviceResourceAgent;
+import dev.drover.fencing.device.PowerStatusQueries;
 import dev.drover.fencing.device.TargetCheck;
 import dev.drover.fencing.slots.DeviceTimes;
 import dev.drover.fencing.slots.SlotTerms;
@@ -279,6 +280,11 @@ public final class FencingService implements AutoCloseable {
     FencingRequest request = assignment.toRequest("");
     return fencingExecutor.hasDeviceFor(
         request.node(), request.excludedDevices(), request.timeout());
+  }
+
+  /** Returns the queries of the power status, which make way for any fencing. */
+  public PowerStatusQueries powerStatus() {
+    return runner.queries();
   }
 
   void cancelExaminations() {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +45,12 @@ class FailureDetectorTest {
       FailureDetector detector =
           new FailureDetector(
               () -> site,
-              new NodeTimeout(() -> site, () -> Configuration.EMPTY, InstantSource.system()),
+              new NodeTimeout(
+                  () -> site,
+                  () -> Configuration.EMPTY,
+                  List::of,
+                  member -> true,
+                  InstantSource.system()),
               loop,
               new PauseDetector(InstantSource.fixed(Instant.EPOCH)),
               (address, timeout) -> CompletableFuture.completedFuture(HostProbe.Result.REFUSED),
