@@ -78,6 +78,7 @@ class ArchitectureTest {
     ownPackage("controller.dispatch.."),
     ownPackage("controller.signer.."),
     ownPackage("controller.gate.."),
+    ownPackage("controller.pair.."),
     ownPackage("state.."),
     ownPackage("controller.transition.."),
     ownPackage("simulator"),

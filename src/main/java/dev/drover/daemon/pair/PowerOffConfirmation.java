@@ -122,7 +122,7 @@ public final class PowerOffConfirmation {
   private CommandResponse continueAlone(String node, String by, boolean mayLose) {
     fencingService.confirmNodeOff(node, by);
     leadership.stopDeciding();
-    failover.continueAlone(node, "off", reason(node, by, mayLose), true, mayLose);
+    failover.continueAlone(node, reason(node, by, mayLose), mayLose);
     return CommandResponse.ok("");
   }
 

@@ -354,6 +354,15 @@ public final class RaftReplica implements AutoCloseable {
         && ContinueAloneCheck.isTwoMemberCluster(openGroup, replicaDependencies.self());
   }
 
+  /** Returns the other member if this {@link #isTwoMemberCluster}; otherwise null. */
+  public @Nullable String otherVoterOfPair() {
+    GroupView openGroup = group();
+    RaftMember self = replicaDependencies.self();
+    return openGroup != null && ContinueAloneCheck.isTwoMemberCluster(openGroup, self)
+        ? ContinueAloneCheck.otherMember(openGroup, self).name()
+        : null;
+  }
+
   /** Checks whether a member has a vote, which it keeps until its removal is complete. */
   public boolean hasVote(String member) {
     GroupView openGroup = group();

@@ -1,8 +1,6 @@
 package dev.drover.simulator.cluster;
 
 import dev.drover.controller.FencingTurns;
-import dev.drover.controller.PairSituation;
-import dev.drover.controller.PairSituation.Circumstance;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.controller.gate.RestartableServices;
 import dev.drover.model.config.FencingTargetOptions;
@@ -224,16 +222,15 @@ public final class SimulatedPair {
     }
     String member = partition.members().get(0);
     ClusterState state = partition.state();
-    return PairObstacle.of(
-        PairSituation.PARTNER_LOST
-            .with(Circumstance.STATE_IN_DOUBT, !state.status().quorate())
-            .with(Circumstance.NO_NETWORK, !world.machines().hasReach(member))
-            .with(
-                Circumstance.SAFE_TO_RUN_TWICE,
-                SafeToRunTwice.permitsTakeover(state.configuration()))
-            .with(Circumstance.PARTNER_ISOLATED, member.equals(isolatingMember))
-            .with(Circumstance.NO_FENCING, !partition.leader().plansToFence(partnerOf(member)))
-            .verdict());
+    SimulatedFailover failover =
+        new SimulatedFailover(
+            member,
+            partnerOf(member),
+            state.status().quorate(),
+            world.machines().hasReach(member),
+            SafeToRunTwice.permitsTakeover(state.configuration()));
+    return failover.findObstacle(
+        member.equals(isolatingMember), partition.leader().plansToFence(partnerOf(member)));
   }
 
   /** Returns what keeps the daemon of a pair from running an operation now. */

@@ -1,12 +1,12 @@
-package dev.drover.daemon.pair;
+package dev.drover.controller.pair;
 
-import dev.drover.daemon.pair.PairState.CheckingNetwork;
-import dev.drover.daemon.pair.PairState.Fencing;
-import dev.drover.daemon.pair.PairState.Superseded;
-import dev.drover.daemon.pair.PairState.SwitchingLog;
-import dev.drover.daemon.pair.PairState.TakingVote;
-import dev.drover.daemon.pair.PairState.Together;
-import dev.drover.daemon.pair.PairState.Waiting;
+import dev.drover.controller.pair.PairState.CheckingNetwork;
+import dev.drover.controller.pair.PairState.Fencing;
+import dev.drover.controller.pair.PairState.Superseded;
+import dev.drover.controller.pair.PairState.SwitchingLog;
+import dev.drover.controller.pair.PairState.TakingVote;
+import dev.drover.controller.pair.PairState.Together;
+import dev.drover.controller.pair.PairState.Waiting;
 import java.util.Map;
 import java.util.Set;
 

@@ -1,4 +1,4 @@
-package dev.drover.daemon.pair;
+package dev.drover.controller.pair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
