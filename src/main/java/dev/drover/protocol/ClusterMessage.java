@@ -149,7 +149,7 @@ public sealed interface ClusterMessage {
    * @param changesAlone the changes by operators since the member has taken over without fencing;
    *     null unless it leads such a log
    * @param damagedEpoch the latest epoch of the logs that the member has set aside and not replaced
-   *     yet, or 1 if that is unreadable; null without such a log
+   *     yet, or 0 if that is unreadable; null without such a log
    */
   record LogStatus(
       String node,

@@ -290,6 +290,17 @@ public final class StartupLogSelection implements OpenLog {
     }
   }
 
+  /** Keeps this process, and later ones, from continuing alone with a log. */
+  public void doubtOwnLog(LogIdentity log) throws IOException {
+    store.setDoubtedLog(log);
+    forgetContactIf(log::equals);
+  }
+
+  /** Ends that doubt in this process. The next contact is stored again. */
+  public void trustOwnLog() {
+    store.setDoubtedLog(null);
+  }
+
   private boolean hasLeader() {
     return replica != null && replica.leader() != null;
   }

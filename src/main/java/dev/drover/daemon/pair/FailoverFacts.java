@@ -122,7 +122,11 @@ final class FailoverFacts {
     RaftReplica replica = log.replica();
     return replica != null
         && (replica.isOnlyVoter() || replica.continueAloneProblem().isEmpty())
-        && mayTakeOverWithoutFencing(stateAfterAllEntries());
+        && needsNoFencing();
+  }
+
+  boolean needsNoFencing() {
+    return mayTakeOverWithoutFencing(stateAfterAllEntries());
   }
 
   /**

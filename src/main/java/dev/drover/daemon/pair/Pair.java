@@ -25,6 +25,7 @@ public final class Pair {
   private final PowerFencingCheck powerFencing;
   private final NodeWorker nodeWorker;
   private final HealthExchange health;
+  private final PartnerSilence silence;
   private final VoteHandover voteHandover;
   private final TakeoverAgreement takeoverAgreement;
   private final WithheldTakeover withheldTakeover;
@@ -52,6 +53,7 @@ public final class Pair {
     this.powerFencing = powerFencing;
     this.nodeWorker = nodeWorker;
     this.health = health;
+    silence = new PartnerSilence(context, membership.log(), failover);
     voteHandover =
         new VoteHandover(
             context,
@@ -78,6 +80,7 @@ public final class Pair {
 
   /** Lets each part take its next step. Called once a second. */
   public void check() {
+    silence.check();
     // These two settle whether this member decides.
     voteHandover.check();
     failover.check();
@@ -99,6 +102,9 @@ public final class Pair {
    * @return whether it is the other member of a pair, so that the leader need not deal with it
    */
   public boolean memberLost(String member) {
+    if (failover.isPartner(member)) {
+      silence.begin();
+    }
     return failover.memberLost(member);
   }
 
@@ -138,6 +144,7 @@ public final class Pair {
    * @return whether this member may act on it now, which may include a restart
    */
   public boolean logStatusReceived(String from, ClusterMessage.LogStatus status) {
+    silence.statusReceived(from, status);
     splitWinner.statusReceived(status);
     return !splitLoser.postponesRestart(from, status)
         && !voteHandover.postponesRestart(from, nodeWorker.isChangingResources());

@@ -320,6 +320,11 @@ public final class TwoMemberFailover implements PairFailover {
     return facts.mayTakeOverWithoutFencing(known);
   }
 
+  /** Returns the same for the state after all entries of this member's log. */
+  boolean needsNoFencing() {
+    return facts.needsNoFencing();
+  }
+
   /**
    * Returns whether this member leads alone after it has taken over from a node without fencing.
    */

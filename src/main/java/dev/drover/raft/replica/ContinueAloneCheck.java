@@ -13,7 +13,9 @@ import java.util.stream.Stream;
  * <p>Every committed entry is on both disks, so the survivor has them all, unless the other member
  * has continued alone before. For that, this machine must have been powered off, or this member
  * removed from the cluster. Its log says if it was removed. And if it had contact with the other
- * member since its machine was booted, the other one has not continued alone.
+ * member since its machine was booted, the other one has not continued alone. The exception is an
+ * operator's confirmation, of which the other member's log tells; the daemon withdraws the contact
+ * if that log is lost.
  */
 final class ContinueAloneCheck {
   private ContinueAloneCheck() {}

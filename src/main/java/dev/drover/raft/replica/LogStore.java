@@ -35,6 +35,9 @@ public final class LogStore {
   /** A log of this member that the other member is known to have continued alone. */
   private volatile @Nullable LogIdentity overtakenLog;
 
+  /** A log of this member that the other member may have continued alone, before it lost its own. */
+  private volatile @Nullable LogIdentity doubtedLog;
+
   /** Receives what the operator must know about a log that was shortened or set aside. */
   private final Consumer<String> warnings;
 
@@ -58,10 +61,21 @@ public final class LogStore {
   }
 
   public Function<LogIdentity, Optional<String>> obstacle() {
-    return log ->
-        log.equals(overtakenLog)
-            ? Optional.of("the other member has continued without it")
-            : obstacle.apply(log);
+    return this::findObstacle;
+  }
+
+  private Optional<String> findObstacle(LogIdentity log) {
+    if (log.equals(overtakenLog)) {
+      return Optional.of("the other member has continued without it");
+    }
+    return log.equals(doubtedLog)
+        ? Optional.of("the other member may have continued alone before it lost its log")
+        : obstacle.apply(log);
+  }
+
+  /** Sets the log that the other member may have continued alone; null if there is none. */
+  public void setDoubtedLog(@Nullable LogIdentity log) {
+    doubtedLog = log;
   }
 
   /** Sets the log that the other member has continued alone; null if there is none. */
@@ -247,24 +261,28 @@ public final class LogStore {
     DurableFiles.delete(salvaged.folder());
   }
 
-  /** Returns the latest epoch of the damaged logs that are not replaced; 1 if none is readable. */
+  /** Returns the latest epoch of the damaged logs that are not replaced; 0 if one is unreadable. */
   public long latestDamagedEpoch() throws IOException {
-    long latest = 1;
+    long latest = 0;
     for (LogFolder damaged : folder().damagedLogs().unreplaced()) {
-      latest = Math.max(latest, readableEpoch(damaged));
+      Optional<Long> epoch = readEpoch(damaged);
+      if (epoch.isEmpty()) {
+        return 0;
+      }
+      latest = Math.max(latest, epoch.get());
     }
     return latest;
   }
 
   private static long readableEpoch(LogFolder folder) throws IOException {
+    return readEpoch(folder).orElse(1L);
+  }
+
+  private static Optional<Long> readEpoch(LogFolder folder) throws IOException {
     try {
-      return folder
-          .readStoredOrigin()
-          .map(LogOrigin::logIdentity)
-          .map(LogIdentity::epoch)
-          .orElse(1L);
+      return folder.readStoredOrigin().map(LogOrigin::logIdentity).map(LogIdentity::epoch);
     } catch (DamagedLogException e) {
-      return 1;
+      return Optional.empty();
     }
   }
 

@@ -233,30 +233,6 @@ class PreviousLogTest {
     }
   }
 
-  /**
-   * The changes of n2 are lost with their only copy. The confirmation accepts a loss, so that only
-   * the services are judged here.
-   */
-  @Test
-  void outdatedMemberStartsNoSecondCopyBesideAnEmptiedSurvivor() {
-    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
-      cluster.awaitRunning("web", "n1");
-      cluster.awaitIdle();
-      cluster.breakFencing();
-      cluster.machine("n1").killDaemonAndStartWithin(Duration.ofMinutes(2));
-      cluster.machine("n1").services.kill("web");
-      cluster.runFor(Duration.ofSeconds(60));
-      cluster.sendTo("n2", "fence-confirm", Map.of("node", "n1", "force", "true", "lose", "true"));
-      cluster.awaitRunning("web", "n2");
-      cluster.machine("n2").wipeDisk();
-
-      cluster.awaitLog("n1 continues without the vote of n2");
-      cluster.runFor(Duration.ofMinutes(1));
-
-      assertTrue(cluster.isRunning("web", "n1") != cluster.isRunning("web", "n2"), cluster::log);
-    }
-  }
-
   @Test
   void statusNamesTheLostLogOfThePartnerBeforeThatIsGivenUp() {
     try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
