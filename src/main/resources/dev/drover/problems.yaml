@@ -371,7 +371,8 @@ The cluster:
     text: |-
       A member waits for another one, which may have a newer cluster state. Start
       that member. If it is lost for good, `status` shows how to continue without
-      the changes that only it has.
+      the changes that only it has. If every service is safe to run twice, a
+      member of a pair continues by itself after some seconds.
   state-lost:
     see: docs/disaster-recovery.md
     text: |-

@@ -328,6 +328,9 @@ public final class ClusterMember
   }
 
   private void leaderAnnounced(String from, ClusterMessage.LeaderAnnouncement announcement) {
+    if (parts.pair.isOutranked(announcement.token().epoch())) {
+      return;
+    }
     parts.leaderLossHandler.leaderAnnounced(from, announcement.token());
     parts.fencingMessages.leaderAnnounced(from, announcement.token());
     parts.leaseRequester.handleMessage(from, announcement);

@@ -194,6 +194,7 @@ final class MemberParts {
             member,
             peer -> member.reachabilityChanged(peer, false),
             member::fencingFailedWithoutLeader,
+            member::replicationFailed,
             member::isClosed);
     electingMajority = new ElectingMajority(context, membership, messaging, health);
     leaderLossHandler =

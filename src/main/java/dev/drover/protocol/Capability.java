@@ -15,7 +15,10 @@ public enum Capability {
   STORED_RULES(8),
 
   /** Members give a cluster file its defaults, such as monitors and retries. */
-  FILE_DEFAULTS(8);
+  FILE_DEFAULTS(8),
+
+  /** A member of a pair keeps its log against the later one of a member that has started alone. */
+  LONE_START(8);
 
   /** The oldest release whose nodes and commands are supported. */
   public static final String OLDEST_RELEASE = "0.7.0";

@@ -1,5 +1,6 @@
 package dev.drover.analysis.diagnosis;
 
+import java.util.Optional;
 import dev.drover.analysis.observation.ClusterObservation;
 import dev.drover.analysis.observation.ClusterObservation.OtherNode;
 import dev.drover.analysis.signer.HandoverProblems;
@@ -36,8 +37,9 @@ public final class ClusterProblemFinder {
     var eligibility = new EligibilityProblems(observation.state(), observation.decision());
     List<InstanceProgress> progress =
         InstanceProgress.findAll(observation.state(), observation.decision().assessment());
+    List<ClusterProblem> ofLeadership = new LeadershipProblems(observation).find();
     return Stream.of(
-            new LeadershipProblems(observation).find(),
+            ofLeadership,
             new MembershipProblems(observation).find(),
             concluded.ofNodes(),
             new SafetyGateProblems(observation).find(),
@@ -56,9 +58,34 @@ public final class ClusterProblemFinder {
                 .toList(),
             observation.otherProblems())
         .flatMap(List::stream)
+        .flatMap(problem -> withoutRejectedConfirmation(problem, ofLeadership).stream())
         .map(problem -> withoutReplacedRemedy(problem, progress))
         .sorted(Comparator.comparing(ClusterProblem::severity))
         .toList();
+  }
+
+  /**
+   * A member whose state may be outdated fences nobody, and rejects a confirmation that accepts no
+   * loss. The problem of its leadership has the command that works.
+   */
+  private static Optional<ClusterProblem> withoutRejectedConfirmation(
+      ClusterProblem problem, List<ClusterProblem> ofLeadership) {
+    RemedyKind kind = problem.remedy().kind();
+    boolean isRejected =
+        kind.confirmsPowerOff()
+            && !kind.acceptsDataLoss()
+            && ofLeadership.stream().anyMatch(each -> each.remedy().kind().acceptsDataLoss());
+    if (!isRejected) {
+      return Optional.of(problem);
+    }
+    return problem.id().equals(ProblemId.FENCING_PENDING.text())
+        ? Optional.empty()
+        : Optional.of(withoutRemedy(problem));
+  }
+
+  private static ClusterProblem withoutRemedy(ClusterProblem problem) {
+    return new ClusterProblem(
+        problem.id(), problem.severity(), problem.subject(), problem.cause(), Remedy.NONE);
   }
 
   private static ClusterProblem withoutReplacedRemedy(
@@ -68,10 +95,7 @@ public final class ClusterProblemFinder {
             .anyMatch(
                 each ->
                     each.primitive().equals(problem.subject()) && each.replaces(problem.remedy()));
-    return isReplaced
-        ? new ClusterProblem(
-            problem.id(), problem.severity(), problem.subject(), problem.cause(), Remedy.NONE)
-        : problem;
+    return isReplaced ? withoutRemedy(problem) : problem;
   }
 
   private static ClusterProblem toProblem(Instability found) {

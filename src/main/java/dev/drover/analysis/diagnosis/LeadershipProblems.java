@@ -109,9 +109,8 @@ final class LeadershipProblems extends ProblemSearch {
     boolean isAlone =
         observation.votes().expected() == 1
             && others.size() == 1
-            && observation.otherNodes().stream()
-                .anyMatch(other -> other.name().equals(others.get(0)) && other.isMissing());
-    if (isAlone) {
+            && isMissing(others.get(0));
+    if (isAlone && !SafeToRunTwice.permitsTakeover(observation.state().configuration())) {
       warning(
           ProblemId.QUORUM_AT_RISK,
           ClusterProblem.CLUSTER,
@@ -164,6 +163,7 @@ final class LeadershipProblems extends ProblemSearch {
               "%1$s led alone before it went down, and waits for %2$s: until then, its services stay down"
                   .formatted(node, names),
               RemedyKind.CONFIRM_AFTER_LEADING_ALONE.of(names, node));
+      case STARTS_ALONE -> addLoneStart(names);
       case INCOMPLETE -> addIncompleteLog(names);
       case LAST_COPY -> addOnlyOutdatedLog(names);
       case OVERTAKEN ->
@@ -172,7 +172,9 @@ final class LeadershipProblems extends ProblemSearch {
               names,
               "%s has continued without %s, and its later copy of the cluster state is damaged: %s"
                   .formatted(names, node, NOTHING_HAPPENS),
-              RemedyKind.CONFIRM_OUTDATED_MEMBER.of(node, names));
+              isMissing(names)
+                  ? RemedyKind.CONFIRM_LOST_STATE.of(names, node)
+                  : RemedyKind.CONFIRM_OUTDATED_MEMBER.of(node, names));
       case DAMAGED ->
           error(
               ProblemId.STATE_DAMAGED,
@@ -195,10 +197,30 @@ final class LeadershipProblems extends ProblemSearch {
     }
   }
 
+  private void addLoneStart(String other) {
+    List<Address> silent = replication.silentNetwork();
+    if (silent.isEmpty()) {
+      addError(
+          ProblemId.STATE_AWAITED,
+          "%s gives %s some seconds to answer, and then takes over alone, because every service is safe to run twice"
+              .formatted(replication.node(), other),
+          Remedy.NONE);
+      return;
+    }
+    addError(
+        ProblemId.REACH_LOST,
+        "%s takes over from %s only once it has a network, but none of %s answers: until then, %s"
+            .formatted(
+                replication.node(),
+                other,
+                ProblemText.join(silent.stream().map(Address::toString).toList()),
+                NOTHING_HAPPENS),
+        RemedyKind.CONFIRM_DATA_LOSS.of(other));
+  }
+
   private void addIncompleteLog(String other) {
     String node = replication.node();
-    if (observation.otherNodes().stream()
-        .noneMatch(each -> each.name().equals(other) && each.isMissing())) {
+    if (!isMissing(other)) {
       addError(
           ProblemId.STATE_AWAITED,
           "%1$s has no vote yet, and waits for the cluster state from %2$s: until then, no failover is possible"
@@ -314,6 +336,11 @@ final class LeadershipProblems extends ProblemSearch {
           "%s%s is back".formatted(text, other),
           RemedyKind.CONFIRM_FENCING.of(other));
     }
+  }
+
+  private boolean isMissing(String node) {
+    return observation.otherNodes().stream()
+        .anyMatch(other -> other.name().equals(node) && other.isMissing());
   }
 
   private boolean isToBeFenced(String node) {

@@ -17,6 +17,8 @@ public record UnopenedLog(Reason reason, List<String> members, String detail) {
     MAYBE_OUTDATED,
     /** This member had the only vote, so the other of two can have continued only by an order. */
     LED_ALONE,
+    /** The other of two members is absent, and every service is safe to run twice. */
+    STARTS_ALONE,
     /** This member is receiving the log of the other of two members, and has no vote yet. */
     INCOMPLETE,
     /** The other of two members has lost its log, and that of this one may be outdated. */
@@ -41,6 +43,10 @@ public record UnopenedLog(Reason reason, List<String> members, String detail) {
 
   public static UnopenedLog ledAlone(String otherMember) {
     return new UnopenedLog(Reason.LED_ALONE, List.of(otherMember), "");
+  }
+
+  public static UnopenedLog startingWithout(String otherMember) {
+    return new UnopenedLog(Reason.STARTS_ALONE, List.of(otherMember), "");
   }
 
   public static UnopenedLog incomplete(String otherMember) {

@@ -14,4 +14,10 @@ public sealed interface NextLog {
 
   /** The log must win against that of the other member, which has this epoch. */
   record Overtaking(long rivalEpoch) implements NextLog {}
+
+  /** This member has started alone, so its log loses against one that the other has continued. */
+  record AfterLoneStart() implements NextLog {}
+
+  /** The log must win against that which the other member has begun after a start alone. */
+  record Outranking(long rivalEpoch) implements NextLog {}
 }

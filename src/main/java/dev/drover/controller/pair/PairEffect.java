@@ -32,6 +32,15 @@ public sealed interface PairEffect {
   /** Find out from all entries of the log whether the services need a member to be fenced. */
   record ExamineServices(String member) implements PairEffect {}
 
+  /** Find out whether a member's daemon listens, and whether a {@code reach} address answers. */
+  record LookFor(String member) implements PairEffect {}
+
+  /** Open the log, or else the previous one, although a member has not sent its status. */
+  record OpenLogAlone(String member) implements PairEffect {}
+
+  /** End this process, and let the next one wait for the other member. */
+  record RestartAndWait(String reason) implements PairEffect {}
+
   /** Give a member the time to connect again. */
   record AwaitReconnection(String member) implements PairEffect {}
 

@@ -22,8 +22,32 @@ public sealed interface PairEvent {
    *
    * @param isPartnerOverdue whether the process before this one was killed, and the other member
    *     has had the time to connect since
+   * @param dispensableMember the other member, if it is silent, and this one has stored that it may
+   *     start without it; otherwise null
    */
-  record Tick(boolean isPartnerOverdue) implements PairEvent {}
+  record Tick(boolean isPartnerOverdue, @Nullable String dispensableMember) implements PairEvent {}
+
+  /**
+   * Answers {@link PairEffect.LookFor}.
+   *
+   * @param isAbsent whether no daemon listens there, and no heartbeats arrive
+   * @param hadTimeToBoot whether a member that was turned on with this one would have connected
+   * @param now the time of a clock that never jumps
+   */
+  record LookedFor(
+      String member, boolean isAbsent, boolean hadTimeToBoot, boolean hasNetwork, Instant now)
+      implements PairEvent {}
+
+  /**
+   * Answers {@link PairEffect.OpenLogAlone}.
+   *
+   * @param needsNoFencing whether the log is open, and permits a takeover without fencing
+   */
+  record LogOpenedAlone(String member, boolean needsNoFencing, boolean isOnlyVoter)
+      implements PairEvent {}
+
+  /** The other member has started alone and taken over, but the open log of this one must win. */
+  record OutdatedRivalFound(String member, long epoch) implements PairEvent {}
 
   /** Heartbeats of a node arrive. */
   record NodeReachable(String node) implements PairEvent {}

@@ -1,5 +1,6 @@
 package dev.drover.controller.pair;
 
+import org.jspecify.annotations.Nullable;
 import java.util.Set;
 
 /**
@@ -11,6 +12,7 @@ import java.util.Set;
  * @param wasPair whether the two were a pair at the last tick
  * @param isShutdownBlocked whether this node cannot shut down until a leader has it fenced
  * @param networkWithoutPartner since when the network answers while the other member does not work
+ * @param awaitedMember the absent member without which this one is about to start; otherwise null
  */
 public record PairMember(
     PairState state,
@@ -20,7 +22,8 @@ public record PairMember(
     boolean wasPair,
     boolean isShutdownBlocked,
     NoLogReports noLogReports,
-    LastingCondition networkWithoutPartner) {
+    LastingCondition networkWithoutPartner,
+    @Nullable String awaitedMember) {
 
   /** A member whose daemon has just started. */
   public static final PairMember STARTED =
@@ -32,11 +35,18 @@ public record PairMember(
           false,
           false,
           NoLogReports.NONE,
-          LastingCondition.UNCHECKED);
+          LastingCondition.UNCHECKED,
+          null);
 
   /** Returns whether a node has been given up, and is not back. */
   public boolean isLost(String node) {
     return decidedNodes.contains(node) && !reachableNodes.contains(node);
+  }
+
+  /** Returns whether this member waits, because none of its network has answered. */
+  public boolean isWithoutNetwork() {
+    return state.isWithoutNetwork()
+        || (awaitedMember != null && networkWithoutPartner.heldSince() == null);
   }
 
   /** Returns whether this member is free to take over from one that has taken over and failed. */

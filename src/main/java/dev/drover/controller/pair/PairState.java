@@ -49,6 +49,9 @@ public sealed interface PairState {
   /** The other member has taken over without fencing, and its log wins. This one obeys it. */
   record Superseded() implements PairState {}
 
+  /** This member has opened a log with which it may not start alone. The process is ending. */
+  record Restarting() implements PairState {}
+
   /** Returns the loss that this member deals with; null if there is none. */
   default @Nullable Loss currentLoss() {
     if (this instanceof Waiting waiting) {

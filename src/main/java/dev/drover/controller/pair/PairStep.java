@@ -17,6 +17,13 @@ public record PairStep(PairMember member, List<PairEffect> effects) {
       handle(draft, signal);
     } else if (event instanceof PairEvent.Tick tick) {
       PartnerContact.tick(draft, tick);
+      LoneStart.tick(draft, tick.dispensableMember());
+    } else if (event instanceof PairEvent.LookedFor result) {
+      LoneStart.lookedFor(draft, result);
+    } else if (event instanceof PairEvent.LogOpenedAlone log) {
+      LoneStart.logOpened(draft, log);
+    } else if (event instanceof PairEvent.OutdatedRivalFound rival) {
+      LoneStart.rivalFound(draft, rival);
     } else if (event instanceof PairEvent.NodeReachable reachable) {
       PartnerContact.nodeReachable(draft, reachable.node());
     } else if (event instanceof PairEvent.MemberLost lost) {

@@ -1,5 +1,6 @@
 package dev.drover.controller.pair;
 
+import dev.drover.controller.pair.PairState.Restarting;
 import dev.drover.controller.pair.PairState.CheckingNetwork;
 import dev.drover.controller.pair.PairState.Fencing;
 import dev.drover.controller.pair.PairState.Superseded;
@@ -22,6 +23,7 @@ final class PairTransitions {
                   Waiting.class,
                   SwitchingLog.class,
                   TakingVote.class,
+                  Restarting.class,
                   Superseded.class)),
           Map.entry(
               Waiting.class,
@@ -31,6 +33,7 @@ final class PairTransitions {
                   CheckingNetwork.class,
                   Fencing.class,
                   SwitchingLog.class,
+                  Restarting.class,
                   Superseded.class)),
           Map.entry(
               CheckingNetwork.class,
@@ -43,7 +46,8 @@ final class PairTransitions {
           Map.entry(Fencing.class, Set.of(Together.class, SwitchingLog.class, TakingVote.class)),
           Map.entry(SwitchingLog.class, Set.of(Together.class, Waiting.class, SwitchingLog.class)),
           Map.entry(TakingVote.class, Set.of(Together.class, SwitchingLog.class)),
-          Map.entry(Superseded.class, Set.of(SwitchingLog.class)));
+          Map.entry(Superseded.class, Set.of(SwitchingLog.class)),
+          Map.entry(Restarting.class, Set.of()));
 
   private PairTransitions() {}
 

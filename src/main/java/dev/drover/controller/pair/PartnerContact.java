@@ -85,6 +85,7 @@ final class PartnerContact {
     draft.decidedNodes.add(node);
     draft.reachableNodes.add(node);
     draft.networkWithoutPartner = LastingCondition.UNCHECKED;
+    draft.awaitedMember = null;
     if (Loss.ofUnreachable(node).equals(draft.state().currentLoss())
         && !(draft.state() instanceof PairState.SwitchingLog)) {
       endFailover(draft, node);

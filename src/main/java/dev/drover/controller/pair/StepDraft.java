@@ -1,5 +1,6 @@
 package dev.drover.controller.pair;
 
+import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ final class StepDraft {
   boolean isShutdownBlocked;
   NoLogReports noLogReports;
   LastingCondition networkWithoutPartner;
+  @Nullable String awaitedMember;
 
   private final List<PairEffect> effects = new ArrayList<>();
   private PairState state;
@@ -29,6 +31,7 @@ final class StepDraft {
     isShutdownBlocked = member.isShutdownBlocked();
     noLogReports = member.noLogReports();
     networkWithoutPartner = member.networkWithoutPartner();
+    awaitedMember = member.awaitedMember();
   }
 
   PairState state() {
@@ -63,7 +66,8 @@ final class StepDraft {
         wasPair,
         isShutdownBlocked,
         noLogReports,
-        networkWithoutPartner);
+        networkWithoutPartner,
+        awaitedMember);
   }
 
   PairStep toStep() {

@@ -9,8 +9,8 @@ final class Takeover {
   private Takeover() {}
 
   static void partnerOff(StepDraft draft, PairEvent.PartnerOff off) {
-    if (draft.facts.epoch() == 0) {
-      return; // no log is open
+    if (draft.facts.epoch() == 0 || draft.state() instanceof PairState.Restarting) {
+      return; // no log can be continued
     }
     Loss loss =
         Objects.requireNonNullElse(
@@ -55,7 +55,7 @@ final class Takeover {
         false);
   }
 
-  private static void switchLog(
+  static void switchLog(
       StepDraft draft, Loss loss, Departure departure, NextLog next, boolean keepsRestarts) {
     draft.enter(new PairState.SwitchingLog(loss, draft.facts.epoch()));
     draft.add(new PairEffect.SwitchLog(loss, departure, next, keepsRestarts));

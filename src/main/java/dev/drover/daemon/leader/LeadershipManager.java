@@ -243,10 +243,11 @@ public final class LeadershipManager implements PausableLeadership {
     if (lostMember != null) {
       lostMember.replayLocalActions().accept(next.clusterController());
     }
+    String takeover =
+        "%s: lost and not fenced; %s continues alone, because every service is safe to run twice"
+            .formatted(partner(), context.node());
     next.addEvent(
-        EventLine.problem(
-            "%s: %s and not fenced; %s continues alone, because every service is safe to run twice"
-                .formatted(partner(), hasOvertaken ? "failed" : "lost", context.node())));
+        EventLine.problem(hasOvertaken && lostMember != null ? lostMember.reason() : takeover));
   }
 
   /** The request was accepted when the other member could still have continued. */

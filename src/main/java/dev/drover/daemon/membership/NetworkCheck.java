@@ -1,5 +1,7 @@
 package dev.drover.daemon.membership;
 
+import dev.drover.transport.peer.Address;
+import java.util.List;
 import dev.drover.daemon.core.NodeContext;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -11,6 +13,7 @@ import java.util.function.Consumer;
  */
 public final class NetworkCheck {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration LISTENER_TIMEOUT = Duration.ofMillis(500);
 
   private final NodeContext context;
   private final HostProbe hostProbe;
@@ -37,6 +40,15 @@ public final class NetworkCheck {
         .loop()
         .whenComplete(
             hostProbe.isAnyReachable(context.site().networkCheckAddresses()), whenChecked);
+  }
+
+  /** Reports whether a program accepts connections at one of a node's addresses. */
+  public void checkListener(List<Address> addresses, Consumer<Boolean> whenChecked) {
+    context
+        .loop()
+        .whenComplete(
+            hostProbe.probeAll(addresses, LISTENER_TIMEOUT),
+            result -> whenChecked.accept(result == HostProbe.Result.ACCEPTED));
   }
 
   /** Runs a task like {@link #runWhenReachable}, if the network is known to have been missing. */

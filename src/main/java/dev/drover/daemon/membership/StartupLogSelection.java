@@ -1,5 +1,6 @@
 package dev.drover.daemon.membership;
 
+import java.util.function.UnaryOperator;
 import dev.drover.analysis.observation.UnopenedLog;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.protocol.ClusterMessage;
@@ -195,6 +196,12 @@ public final class StartupLogSelection implements OpenLog {
    * @param knownEpoch the epoch of the latest leader that this node has obeyed
    */
   public void continueFromPreviousLog(long knownEpoch, Instant now) throws IOException {
+    continueFromPreviousLog(knownEpoch, log -> log.afterLossyFailover(site.get().node(), now));
+  }
+
+  /** Does the same with a function that gives the identity of the new log. */
+  public void continueFromPreviousLog(long knownEpoch, UnaryOperator<LogIdentity> successor)
+      throws IOException {
     RaftReplica incomplete = replica;
     replica = null;
     if (incomplete != null) {
@@ -203,7 +210,7 @@ public final class StartupLogSelection implements OpenLog {
       store.dependencies().stateMachine().restore(emptyState);
     }
     joining = false;
-    open(store.continueFromPreviousLog(knownEpoch, now));
+    open(store.continueFromPreviousLog(knownEpoch, successor));
     store.folder().damagedLogs().markReplaced();
     hasDamagedLog = false;
     hasPreviousLog = false;
@@ -335,6 +342,21 @@ public final class StartupLogSelection implements OpenLog {
   /** Returns whether another member has continued without this one, whose log is open. */
   boolean isOlderThan(ClusterMessage.LogStatus other) {
     return replica != null && other.epoch() > replica.logIdentity().epoch();
+  }
+
+  /** Returns whether this member's log must win against a later one; it need not be open. */
+  public boolean outranksLoneStart(long epoch) throws IOException {
+    LogIdentity own = LogIdentity.isLoneStart(epoch) ? ownLog().orElse(null) : null;
+    if (own == null || own.epoch() >= epoch || store.folder().isCatchingUp()) {
+      return false;
+    }
+    boolean isOnlyVoter = replica == null ? store.isOnlyVoterOf(own) : replica.isOnlyVoter();
+    return own.outranksLoneStart(epoch, isOnlyVoter || otherNames().size() > 1);
+  }
+
+  /** Returns whether this member has a log, or a previous one, and knows of no damage. */
+  public boolean hasUndamagedLog() throws IOException {
+    return !hasDamagedLog && (hasPreviousLog || ownLog().isPresent());
   }
 
   /** Forgets the status of a member that was removed or replaced. */

@@ -23,6 +23,7 @@ record FailoverEffects(
     ContactRecorder contact,
     FailoverFencing fencing,
     LogSwitch logSwitch,
+    LoneStarter loneStarter,
     InPlaceRecovery recovery,
     NetworkCheck networkCheck,
     NodeWorker nodeWorker,
@@ -40,6 +41,12 @@ record FailoverEffects(
           answers -> events.accept(new PairEvent.NetworkChecked(check.stateNumber(), answers)));
     } else if (effect instanceof PairEffect.ExamineServices examination) {
       events.accept(facts.examineServices(examination.member()));
+    } else if (effect instanceof PairEffect.LookFor search) {
+      loneStarter.lookFor(search.member());
+    } else if (effect instanceof PairEffect.OpenLogAlone open) {
+      loneStarter.openLog(open.member());
+    } else if (effect instanceof PairEffect.RestartAndWait restart) {
+      loneStarter.restartAndWait(restart.reason());
     } else if (effect instanceof PairEffect.AwaitReconnection wait) {
       PairEvent overdue = new PairEvent.ReconnectionOverdue(wait.member());
       context.loop().schedule(FencingService.RECONNECT_TIME, () -> events.accept(overdue));

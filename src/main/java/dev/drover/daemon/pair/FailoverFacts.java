@@ -1,5 +1,6 @@
 package dev.drover.daemon.pair;
 
+import dev.drover.protocol.Capability;
 import dev.drover.controller.pair.Departure;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.controller.pair.PairEvent;
@@ -65,13 +66,14 @@ final class FailoverFacts {
     return replica != null && log.intendedVoters() <= 2 ? replica.otherVoterOfPair() : null;
   }
 
-  PairEvent.Tick tick() {
+  PairEvent.Tick tick(@Nullable String dispensableMember) {
     String partner = partner();
     return new PairEvent.Tick(
         partner != null
             && log.continuesKilledProcess()
             && context.site().member(partner).isPresent()
-            && membership.lossConfirmation().hadTimeToConnect(partner));
+            && membership.lossConfirmation().hadTimeToConnect(partner),
+        dispensableMember);
   }
 
   PairEvent.LogExamined examineLog() {
@@ -107,14 +109,26 @@ final class FailoverFacts {
   }
 
   boolean mayTakeOverWithoutFencing(ClusterState known) {
-    SiteConfiguration site = context.site();
     return SafeToRunTwice.permitsTakeover(known.configuration())
         && LostChanges.isTakeoverAgreed(known)
-        && !site.networkCheckAddresses().isEmpty()
+        && isPlainPair()
+        && context.site().memberNames().stream().noneMatch(versions::isUnsupported);
+  }
+
+  /** Returns whether the site file has {@code reach}, two members, and no other or changing node. */
+  boolean isPlainPair() {
+    SiteConfiguration site = context.site();
+    return !site.networkCheckAddresses().isEmpty()
         && site.members().size() == 2
         && site.workerNodes().isEmpty()
-        && site.nodeList().change() == null
-        && site.memberNames().stream().noneMatch(versions::isUnsupported);
+        && site.nodeList().change() == null;
+  }
+
+  /** Returns whether this member could start alone, if it booted now. */
+  boolean permitLoneStart() {
+    return mayTakeOverWithoutFencing(replicatedState.current().state())
+        && context.site().memberNames().stream()
+            .noneMatch(member -> versions.hasReportedOlder(member, Capability.LONE_START));
   }
 
   /** Returns whether the log and the services permit a takeover from a failed rival. */

@@ -65,6 +65,10 @@ final class LogSwitch {
       return replica.continueWithoutFencing(other, unfenced.runsServices());
     } else if (next instanceof NextLog.Overtaking overtaking) {
       return replica.overtake(other, overtaking.rivalEpoch());
+    } else if (next instanceof NextLog.AfterLoneStart) {
+      return replica.continueAfterLoneStart(other);
+    } else if (next instanceof NextLog.Outranking outranking) {
+      return replica.outrank(other, outranking.rivalEpoch());
     }
     throw new IllegalArgumentException("no switch leads to " + next);
   }

@@ -83,7 +83,7 @@ public final class Pair {
     silence.check();
     // These two settle whether this member decides.
     voteHandover.check();
-    failover.check();
+    failover.check(health.isDiskWritable());
     // These three work only if it does.
     takeoverAgreement.check();
     withheldTakeover.check();
@@ -146,8 +146,19 @@ public final class Pair {
   public boolean logStatusReceived(String from, ClusterMessage.LogStatus status) {
     silence.statusReceived(from, status);
     splitWinner.statusReceived(status);
+    if (isOutranked(status.epoch())) {
+      if (health.isDiskWritable()) {
+        failover.loneStarter().outrank(from, status.epoch());
+      }
+      return false;
+    }
     return !splitLoser.postponesRestart(from, status)
         && !voteHandover.postponesRestart(from, nodeWorker.isChangingResources());
+  }
+
+  /** Returns whether the leader of an epoch has started alone, and must not be obeyed here. */
+  public boolean isOutranked(long epoch) {
+    return failover.loneStarter().isOutranked(epoch);
   }
 
   /** Returns whether the roles on this node are valid even without a leader or a majority. */

@@ -46,6 +46,7 @@ public final class TwoMemberFailover implements PairFailover {
   private final ContactRecorder contact;
   private final InPlaceRecovery recovery;
   private final LogSwitch logSwitch;
+  private final LoneStarter loneStarter;
   private final PartnerFencings fencings;
   private final FailoverFencing fencing;
   private final FailoverEffects effects;
@@ -55,6 +56,7 @@ public final class TwoMemberFailover implements PairFailover {
    * Creates a failover that does nothing yet.
    *
    * @param onAbsentMember begins the time in which an unreachable member may return
+   * @param restart ends this process for a reason
    * @param isClosed whether this member is closed
    */
   public TwoMemberFailover(
@@ -70,6 +72,7 @@ public final class TwoMemberFailover implements PairFailover {
       PausableLeadership leadership,
       Consumer<PeerIdentity> onAbsentMember,
       Consumer<FencingRecord> onFailedFencing,
+      Consumer<String> restart,
       BooleanSupplier isClosed) {
     this.context = context;
     this.log = membership.log();
@@ -91,6 +94,7 @@ public final class TwoMemberFailover implements PairFailover {
     recovery =
         new InPlaceRecovery(context, replicatedState, rules, log, nodeWorker, fencingService);
     logSwitch = new LogSwitch(context, log, recovery, this::handle);
+    loneStarter = new LoneStarter(context, membership, networkCheck, facts, restart, this::handle);
     fencing =
         new FailoverFencing(
             fencings, fencingService, networkCheck, facts, this::state, this::handle);
@@ -101,6 +105,7 @@ public final class TwoMemberFailover implements PairFailover {
             contact,
             fencing,
             logSwitch,
+            loneStarter,
             recovery,
             networkCheck,
             nodeWorker,
@@ -121,10 +126,23 @@ public final class TwoMemberFailover implements PairFailover {
   }
 
   /** Checks once a second whether a lost member can be fenced now, or leadership can resume. */
-  public void check() {
-    if (!isClosed.getAsBoolean()) {
-      handle(facts.tick());
+  public void check(boolean isDiskWritable) {
+    if (isClosed.getAsBoolean()) {
+      return;
     }
+    if (isDiskWritable) {
+      loneStarter.updatePermit();
+    }
+    handle(facts.tick(isDiskWritable ? loneStarter.findDispensableMember() : null));
+  }
+
+  LoneStarter loneStarter() {
+    return loneStarter;
+  }
+
+  /** Returns the absent member without which this one is about to start; otherwise null. */
+  public @Nullable String awaitedMember() {
+    return member.awaitedMember();
   }
 
   /** Handles that heartbeats of a node arrive. */
@@ -297,7 +315,7 @@ public final class TwoMemberFailover implements PairFailover {
 
   /** Returns whether this node fences no other one because none of its network answers. */
   public boolean isWithoutNetwork() {
-    return state().isWithoutNetwork();
+    return member.isWithoutNetwork();
   }
 
   /** Returns whether a node has been given up, and is not back. */

@@ -332,6 +332,11 @@ public enum RemedyKind {
     };
   }
 
+  /** Whether the command also lets a member continue with a state that may be outdated. */
+  public boolean acceptsDataLoss() {
+    return confirmsPowerOff() && command.contains("--accept-data-loss");
+  }
+
   /** Returns the command with the word {@code NODE} as its subject. */
   public String commandForNode() {
     return command.formatted("NODE", "");

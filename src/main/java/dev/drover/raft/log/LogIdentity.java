@@ -25,6 +25,12 @@ public record LogIdentity(long epoch, UUID id) {
   /** Leaves room for further epochs between those of two such takeovers. */
   private static final long RANK_STEP = 100;
 
+  /** The place within its rank of an epoch that a voter has begun after a start alone. */
+  private static final long LONE_VOTER = 50;
+
+  /** The same for a member that had lost its vote, and so knows that the other one has more. */
+  private static final long LONE_WITHOUT_VOTE = 40;
+
   /**
    * Checks the epoch.
    *
@@ -81,10 +87,48 @@ public record LogIdentity(long epoch, UUID id) {
     return afterTakeover(otherLoss + 2, survivor, other, false);
   }
 
+  /**
+   * Returns the identity after a takeover without fencing by a member that has started alone, and
+   * may lack entries. The epoch shows that, for {@link #outranksLoneStart}.
+   */
+  public LogIdentity afterLoneStart(String survivor, String other, boolean hadVote) {
+    long rankEpoch = takeoverEpoch(latestLoss(epoch) + 1, survivor, other, false);
+    return successor(rankEpoch + (hadVote ? LONE_VOTER : LONE_WITHOUT_VOTE), survivor);
+  }
+
   private LogIdentity afterTakeover(
       long loss, String survivor, String other, boolean runsServices) {
+    return successor(takeoverEpoch(loss, survivor, other, runsServices), survivor);
+  }
+
+  private static long takeoverEpoch(
+      long loss, String survivor, String other, boolean runsServices) {
     long rank = (runsServices ? 2 : 0) + (survivor.compareTo(other) < 0 ? 1 : 0);
-    return successor(loss * LOSSY_EPOCH_STEP + TAKEOVER_OFFSET + rank * RANK_STEP, survivor);
+    return loss * LOSSY_EPOCH_STEP + TAKEOVER_OFFSET + rank * RANK_STEP;
+  }
+
+  /** Whether a member has begun an epoch after it had started alone. */
+  public static boolean isLoneStart(long epoch) {
+    long place = epoch % RANK_STEP;
+    return followsTakeoverWithoutFencing(epoch)
+        && (place == LONE_VOTER || place == LONE_WITHOUT_VOTE);
+  }
+
+  /**
+   * Whether this log must win against a later epoch, because that began with a start alone, and
+   * lacks entries of this log. If both members have started alone alike, the later epoch wins.
+   *
+   * @param hasContinued whether this log has gone on without the vote of the other member
+   */
+  public boolean outranksLoneStart(long other, boolean hasContinued) {
+    if (other <= epoch || !isLoneStart(other)) {
+      return false;
+    }
+    boolean isOtherOutdated = other % RANK_STEP == LONE_WITHOUT_VOTE;
+    if (isLoneStart(epoch) && latestLoss(epoch) == latestLoss(other)) {
+      return isOtherOutdated && epoch % RANK_STEP == LONE_VOTER;
+    }
+    return isOtherOutdated || hasContinued;
   }
 
   /** Whether the latest loss that has led to an epoch was a takeover without fencing. */

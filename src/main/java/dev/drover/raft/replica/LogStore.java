@@ -1,5 +1,6 @@
 package dev.drover.raft.replica;
 
+import java.util.function.UnaryOperator;
 import dev.drover.format.DurableFiles;
 import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.RaftMember;
@@ -294,19 +295,26 @@ public final class LogStore {
    * @param knownEpoch the latest epoch that this member has heard of otherwise
    */
   public RaftReplica continueFromPreviousLog(long knownEpoch, Instant now) throws IOException {
+    String self = dependencies.self().name();
+    return continueFromPreviousLog(knownEpoch, log -> log.afterLossyFailover(self, now));
+  }
+
+  /** Does the same with a function that gives the identity of the new log. */
+  public RaftReplica continueFromPreviousLog(long knownEpoch, UnaryOperator<LogIdentity> successor)
+      throws IOException {
     try {
-      return continueFromLongestLog(knownEpoch, now);
+      return continueFromLongestLog(knownEpoch, successor);
     } catch (DamagedLogException e) {
       if (!folder().hasLog()) {
         throw e;
       }
       // Most damage shows only when a log is opened.
       reportSetAside(e, folder().damagedLogs().setAside());
-      return continueFromLongestLog(knownEpoch, now);
+      return continueFromLongestLog(knownEpoch, successor);
     }
   }
 
-  private RaftReplica continueFromLongestLog(long knownEpoch, Instant now) throws IOException {
+  private RaftReplica continueFromLongestLog(long knownEpoch, UnaryOperator<LogIdentity> successor) throws IOException {
     LogFolder folder = folder();
     long presentEpoch = folder.readIdentity().map(LogIdentity::epoch).orElse(0L);
     folder.markDropped();
@@ -325,7 +333,7 @@ public final class LogStore {
     long epoch = Math.max(Math.max(knownEpoch, presentEpoch), previous.logIdentity().epoch());
     RaftMember self = dependencies.self();
     LogIdentity identity =
-        new LogIdentity(epoch, previous.logIdentity().id()).afterLossyFailover(self.name(), now);
+        successor.apply(new LogIdentity(epoch, previous.logIdentity().id()));
     // The new origin counts only when its entries have arrived.
     folder.markDropped();
     folder
@@ -383,7 +391,12 @@ public final class LogStore {
     return !LogIdentity.followsTakeoverWithoutFencing(log.epoch())
         && !folder().isCatchingUp()
         && !hasOvertakenLog()
-        && engine.readVoters(folder(), log).equals(Set.of(dependencies().self().name()));
+        && isOnlyVoterOf(log);
+  }
+
+  /** Checks whether this member has the only vote in its closed log. */
+  public boolean isOnlyVoterOf(LogIdentity log) throws IOException {
+    return engine.readVoters(folder(), log).equals(Set.of(dependencies().self().name()));
   }
 
   private Optional<EpochAndTerm> readTerm(LogFolder log) throws IOException {

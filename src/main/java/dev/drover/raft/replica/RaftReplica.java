@@ -571,6 +571,19 @@ public final class RaftReplica implements AutoCloseable {
     return continueAlone(other, isOnlyVoter(), log -> log.afterOvertaking(self, other, otherEpoch));
   }
 
+  /** Does the same after a start alone, although this member may lack entries. */
+  public LogIdentity continueAfterLoneStart(String other) throws IOException {
+    String self = replicaDependencies.self().name();
+    boolean hasVote = members().contains(replicaDependencies.self());
+    return continueAlone(other, true, log -> log.afterLoneStart(self, other, hasVote));
+  }
+
+  /** Does the same as {@link #overtake} against a member that has started alone. */
+  public LogIdentity outrank(String other, long otherEpoch) throws IOException {
+    String self = replicaDependencies.self().name();
+    return continueAlone(other, true, log -> log.afterOvertaking(self, other, otherEpoch));
+  }
+
   private synchronized LogIdentity continueAlone(
       String fenced, boolean isLossAccepted, UnaryOperator<LogIdentity> successor)
       throws IOException {

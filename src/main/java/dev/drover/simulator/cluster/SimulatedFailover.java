@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import java.time.Instant;
 import dev.drover.controller.PairSituation;
 import dev.drover.controller.PairSituation.Circumstance;
 import dev.drover.controller.pair.PairEffect;
@@ -31,7 +32,14 @@ record SimulatedFailover(
    * @param isFencingPlanned whether the rules fence the partner
    */
   Optional<PairObstacle> findObstacle(boolean isPartnerIsolated, boolean isFencingPlanned) {
-    PairState state = handle(PairMember.STARTED, new PairEvent.MemberLost(partner)).state();
+    PairMember member = handle(PairMember.STARTED, new PairEvent.MemberLost(partner));
+    if (!hadContact) {
+      member = handle(member, new PairEvent.Tick(false, needsNoFencing ? partner : null));
+    }
+    if (member.isWithoutNetwork()) {
+      return Optional.of(PairObstacle.NO_REACH);
+    }
+    PairState state = member.state();
     if (state instanceof PairState.Waiting waiting) {
       return PairObstacle.of(Objects.requireNonNull(waiting.verdict()));
     }
@@ -66,6 +74,10 @@ record SimulatedFailover(
       return Optional.of(new PairEvent.NetworkChecked(check.stateNumber(), hasNetwork));
     } else if (effect instanceof PairEffect.ExamineServices) {
       return Optional.of(new PairEvent.ServicesExamined(needsNoFencing, false, false, null));
+    } else if (effect instanceof PairEffect.LookFor) {
+      return Optional.of(new PairEvent.LookedFor(partner, true, true, hasNetwork, Instant.EPOCH));
+    } else if (effect instanceof PairEffect.OpenLogAlone) {
+      return Optional.of(new PairEvent.LogOpenedAlone(partner, needsNoFencing, false));
     }
     return Optional.empty();
   }

@@ -106,6 +106,7 @@ public final class SimulatedMembership {
             world.pair().hasSoleVoter(newMembers)
                 ? quorumCalculator.hasQuorum(1, true)
                 : quorumCalculator.hasQuorumAfterBoot(machines.votesOf(newMembers));
+        hasQuorum = hasQuorum || world.pair().startsAlone(newMembers, initialStateOfNewMembers);
         updateMembers(partition, List.of(), newMembers, Map.of(), hasQuorum);
         after.add(partition);
       } else {
@@ -123,7 +124,9 @@ public final class SimulatedMembership {
         }
         boolean hadQuorum =
             parents.stream().anyMatch(snapshot -> snapshot.state.status().quorate());
-        boolean hasQuorum = quorumCalculator.hasQuorum(machines.votesOf(newMembers), hadQuorum);
+        boolean hasQuorum = 
+            quorumCalculator.hasQuorum(machines.votesOf(newMembers), hadQuorum)
+                || world.pair().startsAlone(newMembers, first.state);
         Map<String, NodeState> reports = nodeReports(parents);
         recordReturns(partition, parents, newMembers, reports);
         if (parents.size() > 1) {

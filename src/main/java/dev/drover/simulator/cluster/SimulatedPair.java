@@ -51,6 +51,9 @@ public final class SimulatedPair {
   /** The member whose history is lost after a split without fencing; null if there is none. */
   private @Nullable String splitLoser;
 
+  /** The member that has last taken over after a boot, until the two meet. */
+  private @Nullable String loneStarter;
+
   SimulatedPair(SimulatedWorld world, QuorumRule rule, ClusterState state) {
     this.world = world;
     isEnforced = rule == QuorumRule.PAIR;
@@ -77,6 +80,33 @@ public final class SimulatedPair {
   /** Whether members have quorum because one of them has continued alone. */
   boolean hasSoleVoter(List<String> partition) {
     return isEnforced && isAlone(partition) && partition.get(0).equals(soleVoter);
+  }
+
+  /** Whether members without quorum get it now, because one of a pair takes over after its boot. */
+  boolean startsAlone(List<String> partition, ClusterState state) {
+    if (!isEnforced || !isAlone(partition)) {
+      return false;
+    }
+    String member = partition.get(0);
+    if (failoverOf(member, false, state).findObstacle(false, false).isPresent()) {
+      return false;
+    }
+    boolean hasPartnerStartedAlone = partnerOf(member).equals(loneStarter);
+    boolean mayLose = !hasPartnerStartedAlone || member.compareTo(partnerOf(member)) > 0;
+    if (splitLoser == null || hasPartnerStartedAlone) {
+      splitLoser = mayLose && !member.equals(soleVoter) ? member : partnerOf(member);
+    }
+    loneStarter = member;
+    return true;
+  }
+
+  private SimulatedFailover failoverOf(String member, boolean hadContact, ClusterState state) {
+    return new SimulatedFailover(
+        member,
+        partnerOf(member),
+        hadContact,
+        world.machines().hasReach(member),
+        SafeToRunTwice.permitsTakeover(state.configuration()));
   }
 
   /** Notes which member would win, because the two have just been separated in some state. */
@@ -130,6 +160,7 @@ public final class SimulatedPair {
     if (!members.isEmpty() && partition.members().size() == 2) {
       soleVoter = null;
       isolatingMember = null;
+      loneStarter = null;
       endRestartsInPlace(partition);
     }
   }
@@ -222,14 +253,7 @@ public final class SimulatedPair {
     }
     String member = partition.members().get(0);
     ClusterState state = partition.state();
-    SimulatedFailover failover =
-        new SimulatedFailover(
-            member,
-            partnerOf(member),
-            state.status().quorate(),
-            world.machines().hasReach(member),
-            SafeToRunTwice.permitsTakeover(state.configuration()));
-    return failover.findObstacle(
+    return failoverOf(member, state.status().quorate(), state).findObstacle(
         member.equals(isolatingMember), partition.leader().plansToFence(partnerOf(member)));
   }
 

@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation;
 
+import static dev.drover.raft.log.LogIdentity.isLoneStart;
 import static dev.drover.raft.log.LogIdentity.followsTakeoverWithoutFencing;
 import static dev.drover.raft.log.LogIdentity.latestLoss;
 
@@ -43,7 +44,7 @@ final class PairHistories {
     if (log.equals(followed)) {
       cluster.changes.committed(entry);
     } else if (followed == null || log.epoch() > followed.epoch() || !isOpen(followed)) {
-      if (followed != null && lacksTakeover(log, followed)) {
+      if (followed != null && (lacksTakeover(log, followed) || isLoneStart(log.epoch()))) {
         cluster.changes.lossAccepted();
       }
       followed = log;

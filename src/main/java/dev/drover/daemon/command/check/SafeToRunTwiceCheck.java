@@ -1,5 +1,7 @@
 package dev.drover.daemon.command.check;
 
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.ClusterMemory;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SafeToRunTwice;
@@ -48,7 +50,35 @@ public final class SafeToRunTwiceCheck {
                     .map(
                         split ->
                             "`%s` would lack `%s`, but %s"
-                                .formatted(service, SafeToRunTwice.OPTION, split)));
+                                .formatted(service, SafeToRunTwice.OPTION, split)))
+        .or(() -> findMarkLostDuringAbsence(next, present));
+  }
+
+  /** A member that boots alone would start the service by the configuration that it has. */
+  private static Optional<String> findMarkLostDuringAbsence(
+      Configuration next, ClusterState present) {
+    List<String> marked = SafeToRunTwice.markedServices(present.configuration());
+    Optional<String> service =
+        SafeToRunTwice.unmarkedServices(next).stream().filter(marked::contains).findFirst();
+    return findAbsentMember(present)
+        .filter(member -> service.isPresent() && !isConfirmedOff(member, present))
+        .map(
+            member ->
+                "`%1$s` would lack `%2$s`, but %3$s is absent, and would start it if it booted alone%nhint: start %3$s first; or, if it stays off, run `drover stonith confirm --it-is-off %3$s`"
+                    .formatted(service.orElseThrow(), SafeToRunTwice.OPTION, member));
+  }
+
+  private static boolean isConfirmedOff(String member, ClusterState state) {
+    ClusterMemory.Fencing fencing = state.status().memory().fencings().get(member);
+    return fencing != null && fencing.returnedAt() == null;
+  }
+
+  /** Returns the member that is not in the cluster, and would take over if it booted alone. */
+  public static Optional<String> findAbsentMember(ClusterState state) {
+    return state.status().nodes().stream()
+        .filter(node -> !node.belongsToCluster() && LostChanges.isTakeoverAgreed(state))
+        .map(NodeState::name)
+        .findFirst();
   }
 
   /** Describes a takeover without fencing that is not over, with a hint; empty if there is none. */

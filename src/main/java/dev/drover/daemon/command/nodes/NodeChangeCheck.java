@@ -54,7 +54,18 @@ final class NodeChangeCheck {
         .or(() -> SafeToRunTwiceCheck.findSplit(leader.state()))
         .or(() -> findSizeProblem(command, list, remaining, result))
         .or(() -> leaving == null ? Optional.empty() : findRemovalProblem(leaving, list, leader))
-        .or(() -> findNodeProblem(command, list));
+        .or(() -> findNodeProblem(command, list))
+        .or(() -> findLoneStarter(command, leader));
+  }
+
+  /** A member that misses the change would still take itself for one of a pair. */
+  private static Optional<String> findLoneStarter(ChangeNodes command, ActiveLeader leader) {
+    return SafeToRunTwiceCheck.findAbsentMember(leader.state())
+        .filter(member -> !member.equals(command.leaving()))
+        .map(
+            member ->
+                "%1$s is absent, and would take over if it booted alone%nhint: start %1$s, or remove it first"
+                    .formatted(member));
   }
 
   private static Optional<String> findConflict(NewNode node, NodeList others) {

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.surveys;
 
+import dev.drover.analysis.observation.UnopenedLog;
 import dev.drover.analysis.diagnosis.HealthProblems;
 import dev.drover.analysis.observation.ClusterObservation;
 import dev.drover.analysis.observation.ClusterObservation.OtherNode;
@@ -231,9 +232,12 @@ public final class ClusterObserver {
             .collect(
                 Collectors.toUnmodifiableMap(
                     SiteConfiguration.Member::name, SiteConfiguration.Member::replicationAddress));
+    String awaited = dependencies.failover().awaitedMember();
     return new ReplicationState(
         context.node(),
-        dependencies.membership().log().unopenedLog(),
+        awaited == null
+            ? dependencies.membership().log().unopenedLog()
+            : UnopenedLog.startingWithout(awaited),
         replica == null || !isOneOfTwo ? null : replica.continueAloneProblem().orElse(null),
         dependencies.failover().isWithoutNetwork()
             ? context.site().networkCheckAddresses()

@@ -95,6 +95,24 @@ class OutdatedMemberTest {
   }
 
   @Test
+  void overtakenMemberThatIsCutOffAdvisesOneConfirmation() {
+    try (ScriptedCluster cluster = afterConfirmation(Absence.DAEMON_DOWN)) {
+      cluster.machine("n2").damageSnapshot();
+      cluster.awaitLog("has continued without this member, and its log is damaged");
+      cluster.runFor(Duration.ofSeconds(20));
+      cluster.cutPower("n2");
+      cluster.runFor(Duration.ofSeconds(30));
+
+      assertThat(cluster.sendTo("n1", "status", Map.of("check", "")).text())
+          .containsOnlyOnce("--it-is-off")
+          .contains("--it-is-off --accept-data-loss n2")
+          .doesNotContain("is reachable", "not fenced yet");
+      cluster.succeed("fence-confirm", Map.of("node", "n2", "lose", "true"));
+      assertThat(cluster.awaitLeader()).isEqualTo("n1");
+    }
+  }
+
+  @Test
   void silenceThatHasEndedDoesNotDelayTheRepairOfALostLog() {
     try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
       cluster.breakFencing();

@@ -465,17 +465,6 @@ class TakeoverWithoutFencingTest {
   }
 
   @Test
-  void memberThatHasBootedAloneWaits() {
-    try (ScriptedCluster cluster = markedPair()) {
-      Runnable restore = cluster.cutPower("n2");
-      cluster.begin(Kind.SEPARATE, "n1", "n2");
-      cluster.runFor(Duration.ofSeconds(5));
-      restore.run();
-      assertWaits(cluster);
-    }
-  }
-
-  @Test
   void onlyVoterTakesOverOnlyOnceItHasANetwork() {
     try (ScriptedCluster cluster = markedPair()) {
       Runnable reconnect = isolateOnlyVoter(cluster);
