@@ -328,7 +328,7 @@ public final class ClusterMember
   }
 
   private void leaderAnnounced(String from, ClusterMessage.LeaderAnnouncement announcement) {
-    if (parts.pair.isOutranked(announcement.token().epoch())) {
+    if (parts.pair.ignoresLeaderOf(announcement.token().epoch())) {
       return;
     }
     parts.leaderLossHandler.leaderAnnounced(from, announcement.token());

@@ -1,5 +1,6 @@
 package dev.drover.daemon.pair;
 
+import dev.drover.raft.log.LogIdentity;
 import dev.drover.controller.pair.PairEvent;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.membership.Membership;
@@ -128,6 +129,13 @@ final class LoneStarter {
     } catch (IOException reportedWhenTheLogIsOpened) {
       return false;
     }
+  }
+
+  /** Returns the same, and also true once this member's log has won against that epoch. */
+  boolean isLosing(long epoch) {
+    RaftReplica replica = log.replica();
+    return isOutranked(epoch)
+        || (LogIdentity.isLoneStart(epoch) && replica != null && replica.epoch() > epoch);
   }
 
   /** Lets this member's log win against an epoch that {@link #isOutranked}. */

@@ -146,7 +146,7 @@ public final class Pair {
   public boolean logStatusReceived(String from, ClusterMessage.LogStatus status) {
     silence.statusReceived(from, status);
     splitWinner.statusReceived(status);
-    if (isOutranked(status.epoch())) {
+    if (failover.loneStarter().isOutranked(status.epoch())) {
       if (health.isDiskWritable()) {
         failover.loneStarter().outrank(from, status.epoch());
       }
@@ -157,8 +157,8 @@ public final class Pair {
   }
 
   /** Returns whether the leader of an epoch has started alone, and must not be obeyed here. */
-  public boolean isOutranked(long epoch) {
-    return failover.loneStarter().isOutranked(epoch);
+  public boolean ignoresLeaderOf(long epoch) {
+    return failover.loneStarter().isLosing(epoch);
   }
 
   /** Returns whether the roles on this node are valid even without a leader or a majority. */

@@ -64,9 +64,10 @@ final class PairHistories {
 
   private boolean beganByTakeover(LogIdentity log) {
     LogIdentity original = originals.get(log);
-    return original != null
-        && followsTakeoverWithoutFencing(log.epoch())
-        && latestLoss(original.epoch()) < latestLoss(log.epoch());
+    return isLoneStart(log.epoch())
+        || (original != null
+            && followsTakeoverWithoutFencing(log.epoch())
+            && latestLoss(original.epoch()) < latestLoss(log.epoch()));
   }
 
   private boolean isOpen(LogIdentity log) {

@@ -19,11 +19,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OutdatedMemberTest {
   private static final Duration ABSENCE = Duration.ofMinutes(2);
 
+  /** Systemd would end a daemon that pauses for longer. */
+  private static final Duration SUSPENSION = Duration.ofSeconds(28);
+
   /** How n1 is absent while its machine stays on. */
   enum Absence {
     DAEMON_DOWN,
     CUT_OFF,
-    PAUSED
+    SUSPENDED
   }
 
   /** Lets n2 continue alone after a confirmation, and returns a cluster whose fencing is broken. */
@@ -36,14 +39,21 @@ class OutdatedMemberTest {
     cluster.breakFencing();
     switch (absence) {
       case DAEMON_DOWN -> cluster.machine("n1").killDaemonAndStartWithin(ABSENCE);
-      case CUT_OFF -> cluster.beginFor(Kind.ISOLATE, "n1", ABSENCE);
-      case PAUSED -> cluster.beginFor(Kind.PAUSE_DAEMON, "n1", ABSENCE);
+      case CUT_OFF -> isolateFor(cluster, "n1", ABSENCE);
+      case SUSPENDED -> {
+        isolateFor(cluster, "n1", SUSPENSION);
+        cluster.beginFor(Kind.PAUSE_DAEMON, "n1", SUSPENSION);
+      }
     }
-    cluster.runFor(Duration.ofSeconds(60));
+    cluster.runFor(Duration.ofSeconds(absence == Absence.SUSPENDED ? 5 : 60));
     cluster.sendTo("n2", "fence-confirm", Map.of("node", "n1", "force", "true"));
     cluster.awaitLog("n2 leads, epoch 2");
     cluster.runFor(Duration.ofSeconds(10));
     return cluster;
+  }
+
+  private static void isolateFor(ScriptedCluster cluster, String node, Duration time) {
+    cluster.simulation.time.after(time, cluster.begin(Kind.ISOLATE, node));
   }
 
   private static void assertFirstWaits(ScriptedCluster cluster) {
@@ -116,7 +126,7 @@ class OutdatedMemberTest {
   void silenceThatHasEndedDoesNotDelayTheRepairOfALostLog() {
     try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
       cluster.breakFencing();
-      cluster.beginFor(Kind.ISOLATE, "n2", Duration.ofSeconds(30));
+      isolateFor(cluster, "n2", Duration.ofSeconds(30));
       cluster.runFor(Duration.ofMinutes(1));
 
       cluster.machine("n2").wipeDisk();
