@@ -1,5 +1,7 @@
 package dev.drover.daemon.simulation.cases;
 
+import java.util.Set;
+import java.util.List;
 import dev.drover.daemon.ClusterMember;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,10 +29,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LoneStartTest {
   private static final String STARTS_ALONE = "which does not answer";
 
-  private static ScriptedCluster pair(String edits) {
-    ScriptedCluster cluster =
-        new ScriptedCluster(
-            new Setup(1, 2, 0, EnumSet.of(Feature.SAFE_TWICE, Feature.NETWORK_CHECK)));
+  private static ScriptedCluster pair(String edits, Feature... more) {
+    Set<Feature> features = EnumSet.of(Feature.SAFE_TWICE, Feature.NETWORK_CHECK);
+    features.addAll(List.of(more));
+    ScriptedCluster cluster = new ScriptedCluster(new Setup(1, 2, 0, features));
     cluster.start(
         new ClusterFile(cluster.simulation.setup)
             .edit("prefer=n1+resource-stickiness=100+" + edits)
@@ -225,6 +227,18 @@ class LoneStartTest {
       assertThat(cluster.countCalls("start")).as(cluster::log).isEqualTo(starts);
       assertThat(cluster.countLogLines("this member restarts, and waits")).isOne();
       assertThat(cluster.status()).contains("--accept-data-loss " + other(member));
+    }
+  }
+
+  @Test
+  void pairDoesNotGrowWhileAMemberIsAbsent() {
+    try (ScriptedCluster cluster = pair("base", Feature.SPARE_MACHINES)) {
+      cluster.shutDown("n2");
+      cluster.runFor(Duration.ofSeconds(10));
+
+      cluster.simulation.nodes.change("add", "m1");
+
+      cluster.awaitLog("n2 is absent, and would take over if it booted alone");
     }
   }
 
