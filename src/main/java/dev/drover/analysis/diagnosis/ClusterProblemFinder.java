@@ -1,6 +1,5 @@
 package dev.drover.analysis.diagnosis;
 
-import java.util.Optional;
 import dev.drover.analysis.observation.ClusterObservation;
 import dev.drover.analysis.observation.ClusterObservation.OtherNode;
 import dev.drover.analysis.signer.HandoverProblems;
@@ -12,6 +11,7 @@ import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.Instability;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds what is wrong with a cluster. */

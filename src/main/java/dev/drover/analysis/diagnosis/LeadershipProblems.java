@@ -107,9 +107,7 @@ final class LeadershipProblems extends ProblemSearch {
   private void addOnlyVoter(String leader) {
     List<String> others = observation.votes().withoutVote();
     boolean isAlone =
-        observation.votes().expected() == 1
-            && others.size() == 1
-            && isMissing(others.get(0));
+        observation.votes().expected() == 1 && others.size() == 1 && isMissing(others.get(0));
     if (isAlone && !SafeToRunTwice.permitsTakeover(observation.state().configuration())) {
       warning(
           ProblemId.QUORUM_AT_RISK,

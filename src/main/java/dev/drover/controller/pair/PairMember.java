@@ -1,7 +1,7 @@
 package dev.drover.controller.pair;
 
-import org.jspecify.annotations.Nullable;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All that a member remembers from one {@link PairStep} to the next.

@@ -4,8 +4,8 @@ import dev.drover.controller.PairVerdict;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one of two members knows of the other one, and does about it. {@link PairStep}
- * makes all transitions, which {@link PairTransitions} lists.
+ * What one of two members knows of the other one, and does about it. {@link PairStep} makes all
+ * transitions, which {@link PairTransitions} lists.
  */
 public sealed interface PairState {
   /** Why the other member is given up. */

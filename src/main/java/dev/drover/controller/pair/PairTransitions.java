@@ -1,8 +1,8 @@
 package dev.drover.controller.pair;
 
-import dev.drover.controller.pair.PairState.Restarting;
 import dev.drover.controller.pair.PairState.CheckingNetwork;
 import dev.drover.controller.pair.PairState.Fencing;
+import dev.drover.controller.pair.PairState.Restarting;
 import dev.drover.controller.pair.PairState.Superseded;
 import dev.drover.controller.pair.PairState.SwitchingLog;
 import dev.drover.controller.pair.PairState.TakingVote;

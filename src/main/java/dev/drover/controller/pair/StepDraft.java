@@ -1,10 +1,10 @@
 package dev.drover.controller.pair;
 
-import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A copy of a {@link PairMember} that one step changes, with the effects so far. */
 final class StepDraft {

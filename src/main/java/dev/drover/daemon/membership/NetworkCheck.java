@@ -1,9 +1,9 @@
 package dev.drover.daemon.membership;
 
-import dev.drover.transport.peer.Address;
-import java.util.List;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.transport.peer.Address;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 

@@ -1,6 +1,5 @@
 package dev.drover.daemon.membership;
 
-import java.util.function.UnaryOperator;
 import dev.drover.analysis.observation.UnopenedLog;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.protocol.ClusterMessage;
@@ -31,6 +30,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**

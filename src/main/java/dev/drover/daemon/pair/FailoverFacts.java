@@ -1,8 +1,7 @@
 package dev.drover.daemon.pair;
 
-import dev.drover.protocol.Capability;
-import dev.drover.controller.pair.Departure;
 import dev.drover.controller.gate.LostChanges;
+import dev.drover.controller.pair.Departure;
 import dev.drover.controller.pair.PairEvent;
 import dev.drover.controller.pair.PairFacts;
 import dev.drover.daemon.core.NodeContext;
@@ -15,6 +14,7 @@ import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.noquorum.PausableLeadership;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.Capability;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -115,7 +115,9 @@ final class FailoverFacts {
         && context.site().memberNames().stream().noneMatch(versions::isUnsupported);
   }
 
-  /** Returns whether the site file has {@code reach}, two members, and no other or changing node. */
+  /**
+   * Returns whether the site file has {@code reach}, two members, and no other or changing node.
+   */
   boolean isPlainPair() {
     SiteConfiguration site = context.site();
     return !site.networkCheckAddresses().isEmpty()

@@ -1,11 +1,11 @@
 package dev.drover.daemon.pair;
 
-import dev.drover.raft.log.LogIdentity;
 import dev.drover.controller.pair.PairEvent;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.NetworkCheck;
 import dev.drover.daemon.membership.StartupLogSelection;
+import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -101,7 +101,8 @@ final class LoneStarter {
     try {
       if (log.needsPreviousLogWithout(member)) {
         log.continueFromPreviousLog(
-            facts.obeyedEpoch(), previous -> previous.afterLoneStart(context.node(), member, false));
+            facts.obeyedEpoch(),
+            previous -> previous.afterLoneStart(context.node(), member, false));
       } else {
         log.openWithoutOthers();
       }

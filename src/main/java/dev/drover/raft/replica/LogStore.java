@@ -1,6 +1,5 @@
 package dev.drover.raft.replica;
 
-import java.util.function.UnaryOperator;
 import dev.drover.format.DurableFiles;
 import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.RaftMember;
@@ -19,6 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Examines, creates and opens the log of one member. */
@@ -36,7 +36,9 @@ public final class LogStore {
   /** A log of this member that the other member is known to have continued alone. */
   private volatile @Nullable LogIdentity overtakenLog;
 
-  /** A log of this member that the other member may have continued alone, before it lost its own. */
+  /**
+   * A log of this member that the other member may have continued alone, before it lost its own.
+   */
   private volatile @Nullable LogIdentity doubtedLog;
 
   /** Receives what the operator must know about a log that was shortened or set aside. */
@@ -314,7 +316,8 @@ public final class LogStore {
     }
   }
 
-  private RaftReplica continueFromLongestLog(long knownEpoch, UnaryOperator<LogIdentity> successor) throws IOException {
+  private RaftReplica continueFromLongestLog(long knownEpoch, UnaryOperator<LogIdentity> successor)
+      throws IOException {
     LogFolder folder = folder();
     long presentEpoch = folder.readIdentity().map(LogIdentity::epoch).orElse(0L);
     folder.markDropped();
@@ -332,8 +335,7 @@ public final class LogStore {
     LogOrigin previous = folder.previous().readStoredOrigin().orElseThrow();
     long epoch = Math.max(Math.max(knownEpoch, presentEpoch), previous.logIdentity().epoch());
     RaftMember self = dependencies.self();
-    LogIdentity identity =
-        successor.apply(new LogIdentity(epoch, previous.logIdentity().id()));
+    LogIdentity identity = successor.apply(new LogIdentity(epoch, previous.logIdentity().id()));
     // The new origin counts only when its entries have arrived.
     folder.markDropped();
     folder

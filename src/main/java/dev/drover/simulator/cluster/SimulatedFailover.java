@@ -1,6 +1,5 @@
 package dev.drover.simulator.cluster;
 
-import java.time.Instant;
 import dev.drover.controller.PairSituation;
 import dev.drover.controller.PairSituation.Circumstance;
 import dev.drover.controller.pair.PairEffect;
@@ -10,6 +9,7 @@ import dev.drover.controller.pair.PairMember;
 import dev.drover.controller.pair.PairState;
 import dev.drover.controller.pair.PairStep;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

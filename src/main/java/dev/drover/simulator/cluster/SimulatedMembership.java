@@ -124,7 +124,7 @@ public final class SimulatedMembership {
         }
         boolean hadQuorum =
             parents.stream().anyMatch(snapshot -> snapshot.state.status().quorate());
-        boolean hasQuorum = 
+        boolean hasQuorum =
             quorumCalculator.hasQuorum(machines.votesOf(newMembers), hadQuorum)
                 || world.pair().startsAlone(newMembers, first.state);
         Map<String, NodeState> reports = nodeReports(parents);

@@ -253,8 +253,9 @@ public final class SimulatedPair {
     }
     String member = partition.members().get(0);
     ClusterState state = partition.state();
-    return failoverOf(member, state.status().quorate(), state).findObstacle(
-        member.equals(isolatingMember), partition.leader().plansToFence(partnerOf(member)));
+    return failoverOf(member, state.status().quorate(), state)
+        .findObstacle(
+            member.equals(isolatingMember), partition.leader().plansToFence(partnerOf(member)));
   }
 
   /** Returns what keeps the daemon of a pair from running an operation now. */

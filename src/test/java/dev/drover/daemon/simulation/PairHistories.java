@@ -1,7 +1,7 @@
 package dev.drover.daemon.simulation;
 
-import static dev.drover.raft.log.LogIdentity.isLoneStart;
 import static dev.drover.raft.log.LogIdentity.followsTakeoverWithoutFencing;
+import static dev.drover.raft.log.LogIdentity.isLoneStart;
 import static dev.drover.raft.log.LogIdentity.latestLoss;
 
 import dev.drover.raft.log.LogIdentity;

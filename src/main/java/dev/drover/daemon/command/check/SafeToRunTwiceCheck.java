@@ -1,11 +1,11 @@
 package dev.drover.daemon.command.check;
 
-import dev.drover.model.status.NodeState;
-import dev.drover.model.status.ClusterMemory;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SafeToRunTwice;
+import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

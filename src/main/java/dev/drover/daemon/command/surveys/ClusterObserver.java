@@ -1,12 +1,12 @@
 package dev.drover.daemon.command.surveys;
 
-import dev.drover.analysis.observation.UnopenedLog;
 import dev.drover.analysis.diagnosis.HealthProblems;
 import dev.drover.analysis.observation.ClusterObservation;
 import dev.drover.analysis.observation.ClusterObservation.OtherNode;
 import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.analysis.observation.NodeHosts;
 import dev.drover.analysis.observation.ReplicationState;
+import dev.drover.analysis.observation.UnopenedLog;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.core.LostNodeMarker;

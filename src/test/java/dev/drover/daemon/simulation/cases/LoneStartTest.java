@@ -1,10 +1,8 @@
 package dev.drover.daemon.simulation.cases;
 
-import java.util.Set;
-import java.util.List;
-import dev.drover.daemon.ClusterMember;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.ClusterFile;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
@@ -17,7 +15,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
