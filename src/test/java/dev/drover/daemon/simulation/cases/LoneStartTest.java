@@ -169,9 +169,8 @@ class LoneStartTest {
     }
   }
 
-  /** The epoch of n1's start alone is above that of n2's own takeover. */
   @Test
-  void firstByNameLosesAgainstAStandbyThatHasTakenOver() {
+  void memberLosesAgainstATakeoverEvenIfItBootsFirst() {
     try (ScriptedCluster cluster = pair("base")) {
       cluster.machine("n1").powerOff();
       cluster.awaitRunning("web", "n2");
