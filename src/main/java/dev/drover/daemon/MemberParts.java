@@ -41,7 +41,7 @@ import dev.drover.daemon.noquorum.ElectingMajority;
 import dev.drover.daemon.noquorum.LeaderLossHandler;
 import dev.drover.daemon.pair.Pair;
 import dev.drover.daemon.pair.PairSchedules;
-import dev.drover.daemon.pair.PartnerContact;
+import dev.drover.daemon.pair.LastMutualContact;
 import dev.drover.daemon.pair.PowerFencingCheck;
 import dev.drover.daemon.pair.SlotAgreement;
 import dev.drover.daemon.pair.SplitWinner;
@@ -85,7 +85,7 @@ final class MemberParts {
   final NodeWorker nodeWorker;
   final WatchdogLeaseRequester leaseRequester;
   final Pair pair;
-  final PartnerContact partnerContact;
+  final LastMutualContact partnerContact;
   final SlotAgreement slotAgreement;
   final ElectingMajority electingMajority;
   final LeaderLossHandler leaderLossHandler;
@@ -195,7 +195,7 @@ final class MemberParts {
 
     NetworkCheck networkCheck =
         new NetworkCheck(context, environment.hostProbe(), FencingService.RECONNECT_TIME);
-    partnerContact = new PartnerContact(context, environment.runtimeFolder());
+    partnerContact = new LastMutualContact(context, environment.runtimeFolder());
     TwoMemberFailover failover =
         new TwoMemberFailover(
             context,
@@ -220,6 +220,7 @@ final class MemberParts {
             member,
             peer -> member.reachabilityChanged(peer, false),
             member::fencingFailedWithoutLeader,
+            member::replicationFailed,
             member::isClosed);
     electingMajority = new ElectingMajority(context, membership, messaging, health);
     leaderLossHandler =

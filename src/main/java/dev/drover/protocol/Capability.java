@@ -21,7 +21,10 @@ public enum Capability {
   FENCING_SLOTS(8),
 
   /** Members wait longer for a silent node whose fencing device is a hypervisor. */
-  VIRTUAL_NODE_TIMEOUT(8);
+  VIRTUAL_NODE_TIMEOUT(8),
+
+  /** A member of a pair keeps its log against the later one of a member that has started alone. */
+  LONE_START(8);
 
   /** The oldest release whose nodes and commands are supported. */
   public static final String OLDEST_RELEASE = "0.7.0";

@@ -25,6 +25,7 @@ public final class Pair {
   private final PowerFencingCheck powerFencing;
   private final NodeWorker nodeWorker;
   private final HealthExchange health;
+  private final PartnerSilence silence;
   private final VoteHandover voteHandover;
   private final TakeoverAgreement takeoverAgreement;
   private final WithheldTakeover withheldTakeover;
@@ -52,6 +53,7 @@ public final class Pair {
     this.powerFencing = powerFencing;
     this.nodeWorker = nodeWorker;
     this.health = health;
+    silence = new PartnerSilence(context, membership.log(), failover);
     voteHandover =
         new VoteHandover(
             context,
@@ -78,9 +80,10 @@ public final class Pair {
 
   /** Lets each part take its next step. Called once a second. */
   public void check() {
+    silence.check();
     // These two settle whether this member decides.
     voteHandover.check();
-    failover.check();
+    failover.check(health.isDiskWritable());
     // These three work only if it does.
     takeoverAgreement.check();
     withheldTakeover.check();
@@ -99,6 +102,9 @@ public final class Pair {
    * @return whether it is the other member of a pair, so that the leader need not deal with it
    */
   public boolean memberLost(String member) {
+    if (failover.isPartner(member)) {
+      silence.begin();
+    }
     return failover.memberLost(member);
   }
 
@@ -138,9 +144,21 @@ public final class Pair {
    * @return whether this member may act on it now, which may include a restart
    */
   public boolean logStatusReceived(String from, ClusterMessage.LogStatus status) {
+    silence.statusReceived(from, status);
     splitWinner.statusReceived(status);
+    if (failover.loneStarter().isOutranked(status.epoch())) {
+      if (health.isDiskWritable()) {
+        failover.loneStarter().outrank(from, status.epoch());
+      }
+      return false;
+    }
     return !splitLoser.postponesRestart(from, status)
         && !voteHandover.postponesRestart(from, nodeWorker.isChangingResources());
+  }
+
+  /** Returns whether the leader of an epoch has started alone, and must not be obeyed here. */
+  public boolean ignoresLeaderOf(long epoch) {
+    return failover.loneStarter().isLosing(epoch);
   }
 
   /** Returns whether the roles on this node are valid even without a leader or a majority. */

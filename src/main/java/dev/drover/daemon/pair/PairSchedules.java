@@ -35,7 +35,7 @@ public final class PairSchedules {
       NodeProtocolVersions versions,
       Membership membership,
       FaultyNodes faultyNodes,
-      PartnerContact contact,
+      LastMutualContact contact,
       DaemonRestarts restarts,
       NetworkCheck networkCheck,
       FencingService fencingService) {

@@ -23,7 +23,7 @@ final class SlotTiming implements FencingTiming, SlotGate.Surroundings {
   record Sources(
       NodeContext context,
       Membership membership,
-      PartnerContact contact,
+      LastMutualContact contact,
       DaemonRestarts restarts,
       NetworkCheck networkCheck,
       FencingService fencingService) {}

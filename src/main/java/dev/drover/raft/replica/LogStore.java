@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Examines, creates and opens the log of one member. */
@@ -34,6 +35,11 @@ public final class LogStore {
 
   /** A log of this member that the other member is known to have continued alone. */
   private volatile @Nullable LogIdentity overtakenLog;
+
+  /**
+   * A log of this member that the other member may have continued alone, before it lost its own.
+   */
+  private volatile @Nullable LogIdentity doubtedLog;
 
   /** Receives what the operator must know about a log that was shortened or set aside. */
   private final Consumer<String> warnings;
@@ -58,10 +64,21 @@ public final class LogStore {
   }
 
   public Function<LogIdentity, Optional<String>> obstacle() {
-    return log ->
-        log.equals(overtakenLog)
-            ? Optional.of("the other member has continued without it")
-            : obstacle.apply(log);
+    return this::findObstacle;
+  }
+
+  private Optional<String> findObstacle(LogIdentity log) {
+    if (log.equals(overtakenLog)) {
+      return Optional.of("the other member has continued without it");
+    }
+    return log.equals(doubtedLog)
+        ? Optional.of("the other member may have continued alone before it lost its log")
+        : obstacle.apply(log);
+  }
+
+  /** Sets the log that the other member may have continued alone; null if there is none. */
+  public void setDoubtedLog(@Nullable LogIdentity log) {
+    doubtedLog = log;
   }
 
   /** Sets the log that the other member has continued alone; null if there is none. */
@@ -247,24 +264,28 @@ public final class LogStore {
     DurableFiles.delete(salvaged.folder());
   }
 
-  /** Returns the latest epoch of the damaged logs that are not replaced; 1 if none is readable. */
+  /** Returns the latest epoch of the damaged logs that are not replaced; 0 if one is unreadable. */
   public long latestDamagedEpoch() throws IOException {
-    long latest = 1;
+    long latest = 0;
     for (LogFolder damaged : folder().damagedLogs().unreplaced()) {
-      latest = Math.max(latest, readableEpoch(damaged));
+      Optional<Long> epoch = readEpoch(damaged);
+      if (epoch.isEmpty()) {
+        return 0;
+      }
+      latest = Math.max(latest, epoch.get());
     }
     return latest;
   }
 
   private static long readableEpoch(LogFolder folder) throws IOException {
+    return readEpoch(folder).orElse(1L);
+  }
+
+  private static Optional<Long> readEpoch(LogFolder folder) throws IOException {
     try {
-      return folder
-          .readStoredOrigin()
-          .map(LogOrigin::logIdentity)
-          .map(LogIdentity::epoch)
-          .orElse(1L);
+      return folder.readStoredOrigin().map(LogOrigin::logIdentity).map(LogIdentity::epoch);
     } catch (DamagedLogException e) {
-      return 1;
+      return Optional.empty();
     }
   }
 
@@ -276,19 +297,27 @@ public final class LogStore {
    * @param knownEpoch the latest epoch that this member has heard of otherwise
    */
   public RaftReplica continueFromPreviousLog(long knownEpoch, Instant now) throws IOException {
+    String self = dependencies.self().name();
+    return continueFromPreviousLog(knownEpoch, log -> log.afterLossyFailover(self, now));
+  }
+
+  /** Does the same with a function that gives the identity of the new log. */
+  public RaftReplica continueFromPreviousLog(long knownEpoch, UnaryOperator<LogIdentity> successor)
+      throws IOException {
     try {
-      return continueFromLongestLog(knownEpoch, now);
+      return continueFromLongestLog(knownEpoch, successor);
     } catch (DamagedLogException e) {
       if (!folder().hasLog()) {
         throw e;
       }
       // Most damage shows only when a log is opened.
       reportSetAside(e, folder().damagedLogs().setAside());
-      return continueFromLongestLog(knownEpoch, now);
+      return continueFromLongestLog(knownEpoch, successor);
     }
   }
 
-  private RaftReplica continueFromLongestLog(long knownEpoch, Instant now) throws IOException {
+  private RaftReplica continueFromLongestLog(long knownEpoch, UnaryOperator<LogIdentity> successor)
+      throws IOException {
     LogFolder folder = folder();
     long presentEpoch = folder.readIdentity().map(LogIdentity::epoch).orElse(0L);
     folder.markDropped();
@@ -306,8 +335,7 @@ public final class LogStore {
     LogOrigin previous = folder.previous().readStoredOrigin().orElseThrow();
     long epoch = Math.max(Math.max(knownEpoch, presentEpoch), previous.logIdentity().epoch());
     RaftMember self = dependencies.self();
-    LogIdentity identity =
-        new LogIdentity(epoch, previous.logIdentity().id()).afterLossyFailover(self.name(), now);
+    LogIdentity identity = successor.apply(new LogIdentity(epoch, previous.logIdentity().id()));
     // The new origin counts only when its entries have arrived.
     folder.markDropped();
     folder
@@ -365,7 +393,12 @@ public final class LogStore {
     return !LogIdentity.followsTakeoverWithoutFencing(log.epoch())
         && !folder().isCatchingUp()
         && !hasOvertakenLog()
-        && engine.readVoters(folder(), log).equals(Set.of(dependencies().self().name()));
+        && isOnlyVoterOf(log);
+  }
+
+  /** Checks whether this member has the only vote in its closed log. */
+  public boolean isOnlyVoterOf(LogIdentity log) throws IOException {
+    return engine.readVoters(folder(), log).equals(Set.of(dependencies().self().name()));
   }
 
   private Optional<EpochAndTerm> readTerm(LogFolder log) throws IOException {

@@ -354,6 +354,15 @@ public final class RaftReplica implements AutoCloseable {
         && ContinueAloneCheck.isTwoMemberCluster(openGroup, replicaDependencies.self());
   }
 
+  /** Returns the other member if this {@link #isTwoMemberCluster}; otherwise null. */
+  public @Nullable String otherVoterOfPair() {
+    GroupView openGroup = group();
+    RaftMember self = replicaDependencies.self();
+    return openGroup != null && ContinueAloneCheck.isTwoMemberCluster(openGroup, self)
+        ? ContinueAloneCheck.otherMember(openGroup, self).name()
+        : null;
+  }
+
   /** Checks whether a member has a vote, which it keeps until its removal is complete. */
   public boolean hasVote(String member) {
     GroupView openGroup = group();
@@ -560,6 +569,19 @@ public final class RaftReplica implements AutoCloseable {
   public LogIdentity overtake(String other, long otherEpoch) throws IOException {
     String self = replicaDependencies.self().name();
     return continueAlone(other, isOnlyVoter(), log -> log.afterOvertaking(self, other, otherEpoch));
+  }
+
+  /** Does the same after a start alone, although this member may lack entries. */
+  public LogIdentity continueAfterLoneStart(String other) throws IOException {
+    String self = replicaDependencies.self().name();
+    boolean hasVote = members().contains(replicaDependencies.self());
+    return continueAlone(other, true, log -> log.afterLoneStart(self, other, hasVote));
+  }
+
+  /** Does the same as {@link #overtake} against a member that has started alone. */
+  public LogIdentity outrank(String other, long otherEpoch) throws IOException {
+    String self = replicaDependencies.self().name();
+    return continueAlone(other, true, log -> log.afterOvertaking(self, other, otherEpoch));
   }
 
   private synchronized LogIdentity continueAlone(

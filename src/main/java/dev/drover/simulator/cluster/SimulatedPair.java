@@ -1,7 +1,5 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.controller.PairSituation;
-import dev.drover.controller.PairSituation.Circumstance;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.controller.gate.RestartableServices;
 import dev.drover.model.config.FencingTargetOptions;
@@ -50,6 +48,9 @@ public final class SimulatedPair {
   /** The member whose history is lost after a split without fencing; null if there is none. */
   private @Nullable String splitLoser;
 
+  /** The member that has last taken over after a boot, until the two meet. */
+  private @Nullable String loneStarter;
+
   SimulatedPair(SimulatedWorld world, QuorumRule rule, ClusterState state) {
     this.world = world;
     isEnforced = rule == QuorumRule.PAIR;
@@ -76,6 +77,33 @@ public final class SimulatedPair {
   /** Whether members have quorum because one of them has continued alone. */
   boolean hasSoleVoter(List<String> partition) {
     return isEnforced && isAlone(partition) && partition.get(0).equals(soleVoter);
+  }
+
+  /** Whether members without quorum get it now, because one of a pair takes over after its boot. */
+  boolean startsAlone(List<String> partition, ClusterState state) {
+    if (!isEnforced || !isAlone(partition)) {
+      return false;
+    }
+    String member = partition.get(0);
+    if (failoverOf(member, false, state).findObstacle(false, false).isPresent()) {
+      return false;
+    }
+    boolean hasPartnerStartedAlone = partnerOf(member).equals(loneStarter);
+    boolean mayLose = !hasPartnerStartedAlone || member.compareTo(partnerOf(member)) > 0;
+    if (splitLoser == null || hasPartnerStartedAlone) {
+      splitLoser = mayLose && !member.equals(soleVoter) ? member : partnerOf(member);
+    }
+    loneStarter = member;
+    return true;
+  }
+
+  private SimulatedFailover failoverOf(String member, boolean hadContact, ClusterState state) {
+    return new SimulatedFailover(
+        member,
+        partnerOf(member),
+        hadContact,
+        world.machines().hasReach(member),
+        SafeToRunTwice.permitsTakeover(state.configuration()));
   }
 
   /** Notes which member would win, because the two have just been separated in some state. */
@@ -129,6 +157,7 @@ public final class SimulatedPair {
     if (!members.isEmpty() && partition.members().size() == 2) {
       soleVoter = null;
       isolatingMember = null;
+      loneStarter = null;
       endRestartsInPlace(partition);
     }
   }
@@ -213,16 +242,9 @@ public final class SimulatedPair {
     }
     String member = partition.members().get(0);
     ClusterState state = partition.state();
-    return PairObstacle.of(
-        PairSituation.PARTNER_LOST
-            .with(Circumstance.STATE_IN_DOUBT, !state.status().quorate())
-            .with(Circumstance.NO_NETWORK, !world.machines().hasReach(member))
-            .with(
-                Circumstance.SAFE_TO_RUN_TWICE,
-                SafeToRunTwice.permitsTakeover(state.configuration()))
-            .with(Circumstance.PARTNER_ISOLATED, member.equals(isolatingMember))
-            .with(Circumstance.NO_FENCING, !partition.leader().plansToFence(partnerOf(member)))
-            .verdict());
+    return failoverOf(member, state.status().quorate(), state)
+        .findObstacle(
+            member.equals(isolatingMember), partition.leader().plansToFence(partnerOf(member)));
   }
 
   /** Returns what keeps the daemon of a pair from running an operation now. */

@@ -1,6 +1,7 @@
 package dev.drover.daemon.simulation;
 
 import static dev.drover.raft.log.LogIdentity.followsTakeoverWithoutFencing;
+import static dev.drover.raft.log.LogIdentity.isLoneStart;
 import static dev.drover.raft.log.LogIdentity.latestLoss;
 
 import dev.drover.raft.log.LogIdentity;
@@ -43,7 +44,7 @@ final class PairHistories {
     if (log.equals(followed)) {
       cluster.changes.committed(entry);
     } else if (followed == null || log.epoch() > followed.epoch() || !isOpen(followed)) {
-      if (followed != null && lacksTakeover(log, followed)) {
+      if (followed != null && (lacksTakeover(log, followed) || isLoneStart(log.epoch()))) {
         cluster.changes.lossAccepted();
       }
       followed = log;
@@ -63,9 +64,10 @@ final class PairHistories {
 
   private boolean beganByTakeover(LogIdentity log) {
     LogIdentity original = originals.get(log);
-    return original != null
-        && followsTakeoverWithoutFencing(log.epoch())
-        && latestLoss(original.epoch()) < latestLoss(log.epoch());
+    return isLoneStart(log.epoch())
+        || (original != null
+            && followsTakeoverWithoutFencing(log.epoch())
+            && latestLoss(original.epoch()) < latestLoss(log.epoch()));
   }
 
   private boolean isOpen(LogIdentity log) {

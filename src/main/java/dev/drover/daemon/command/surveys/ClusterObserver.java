@@ -6,6 +6,7 @@ import dev.drover.analysis.observation.ClusterObservation.OtherNode;
 import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.analysis.observation.NodeHosts;
 import dev.drover.analysis.observation.ReplicationState;
+import dev.drover.analysis.observation.UnopenedLog;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.core.LostNodeMarker;
@@ -231,9 +232,12 @@ public final class ClusterObserver {
             .collect(
                 Collectors.toUnmodifiableMap(
                     SiteConfiguration.Member::name, SiteConfiguration.Member::replicationAddress));
+    String awaited = dependencies.failover().awaitedMember();
     return new ReplicationState(
         context.node(),
-        dependencies.membership().log().unopenedLog(),
+        awaited == null
+            ? dependencies.membership().log().unopenedLog()
+            : UnopenedLog.startingWithout(awaited),
         replica == null || !isOneOfTwo ? null : replica.continueAloneProblem().orElse(null),
         dependencies.failover().isWithoutNetwork()
             ? context.site().networkCheckAddresses()

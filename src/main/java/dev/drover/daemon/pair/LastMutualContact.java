@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Knows when the members of a pair last heard each other, from which both count their fencing
  * slots. The instant outlives the daemon, so that a restart moves no slot. On the event loop only.
  */
-public final class PartnerContact {
+public final class LastMutualContact {
   private final NodeContext context;
   private final LastContactFile file;
   private final Optional<Instant> ofEarlierDaemon;
@@ -25,7 +25,7 @@ public final class PartnerContact {
   private @Nullable Instant stored;
 
   /** Reads the file of a node, in a directory that survives the daemon but not the boot. */
-  public PartnerContact(NodeContext context, Path runtimeFolder) {
+  public LastMutualContact(NodeContext context, Path runtimeFolder) {
     this.context = context;
     Machine machine = context.machine();
     String dataFolder = context.site().dataFolder().toAbsolutePath().normalize().toString();
