@@ -215,6 +215,13 @@ Nodes and fencing:
       A node's health is red or yellow. `drover attribute show NODE` lists its
       `#health` attributes. Repair what the failing check tests; the attribute is
       reset when the check passes.
+  client-network-lost:
+    see: docs/install.md#two-networks
+    text: |-
+      A member has no carrier on an interface for clients, or its `reach`
+      addresses no longer answer. Its services move only to a member that has kept
+      that network and is ready for them. If they stay although another member has
+      the network by now, move them with `drover resource move`.
   node-silent:
     text: |-
       A node is reachable, but does not report its operations to the leader. Read

@@ -467,6 +467,9 @@ public final class ClusterMember
         .repeat(
             CHECK_INTERVAL, () -> parts.rules.prepare(context, () -> configurationChanged(true)));
     runtime.shrinkHeapWhenQuiet();
+    if (context.site().role() == PeerRole.MEMBER) {
+      parts.clientNetwork.start();
+    }
     if (runtime.environment.needsWarmUp() && context.site().role() == PeerRole.MEMBER) {
       runtime.activity.watch(context.loop(), this::isBusy);
       warmUp.start();

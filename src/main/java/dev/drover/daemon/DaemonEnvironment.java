@@ -5,6 +5,7 @@ import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.idle.Heap;
 import dev.drover.daemon.membership.HostProbe;
+import dev.drover.daemon.network.NetworkInterfaces;
 import dev.drover.executor.Examiner;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.ResourceAgent;
@@ -40,6 +41,8 @@ public interface DaemonEnvironment extends AutoCloseable {
   void follow(NodeDirectory nodes);
 
   HostProbe hostProbe();
+
+  NetworkInterfaces networkInterfaces();
 
   RaftEngine raftEngine();
 

@@ -36,6 +36,7 @@ import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.membership.WorkingVotes;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.messaging.Messaging;
+import dev.drover.daemon.network.ClientNetworkReporter;
 import dev.drover.daemon.noquorum.ElectingMajority;
 import dev.drover.daemon.noquorum.LeaderLossHandler;
 import dev.drover.daemon.pair.FencingSchedule;
@@ -95,6 +96,7 @@ final class MemberParts {
   final ReadinessMonitor readiness;
   final ClusterObserver observer;
   final CommandRouter commandRouter;
+  final ClientNetworkReporter clientNetwork;
 
   MemberParts(NodeRuntime runtime, PlannerLoader plannerLoader, ClusterMember member) {
     NodeContext context = runtime.context;
@@ -322,6 +324,14 @@ final class MemberParts {
     new AwaitedBlockPoller(commands).start();
     new LoadedKeyPoller(commands).start();
     commandRouter = new CommandRouter(commands, observer, failureDetector);
+    clientNetwork =
+        new ClientNetworkReporter(
+            context,
+            replicatedState,
+            environment.networkInterfaces(),
+            environment.hostProbe(),
+            () -> nodeWorker.executor().daemonStartId(),
+            commandRouter::toolRequestReceived);
   }
 
   private boolean staysInCluster(String node) {

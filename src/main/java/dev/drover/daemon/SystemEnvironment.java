@@ -18,6 +18,8 @@ import dev.drover.daemon.idle.Heap;
 import dev.drover.daemon.idle.JvmHeap;
 import dev.drover.daemon.membership.HostProbe;
 import dev.drover.daemon.membership.TcpHostProbe;
+import dev.drover.daemon.network.LocalInterfaces;
+import dev.drover.daemon.network.NetworkInterfaces;
 import dev.drover.daemon.watchdog.WatchdogFeeder;
 import dev.drover.executor.Examiner;
 import dev.drover.executor.InstalledAgents;
@@ -130,6 +132,11 @@ public class SystemEnvironment implements DaemonEnvironment {
   @Override
   public HostProbe hostProbe() {
     return hostProbe;
+  }
+
+  @Override
+  public NetworkInterfaces networkInterfaces() {
+    return new LocalInterfaces(machine.newThread("routes"));
   }
 
   @Override

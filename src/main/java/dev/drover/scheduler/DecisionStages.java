@@ -33,6 +33,7 @@ import dev.drover.scheduler.actions.PlanningInput;
 import dev.drover.scheduler.assessment.AssessmentBuilder;
 import dev.drover.scheduler.assessment.EvaluatedHistories;
 import dev.drover.scheduler.assessment.ResourceStateBuilder;
+import dev.drover.scheduler.facts.ClientNetworkFacts;
 import dev.drover.scheduler.facts.DecisionInput;
 import dev.drover.scheduler.facts.MemoryFacts;
 import dev.drover.scheduler.facts.NodeTable;
@@ -244,6 +245,7 @@ final class DecisionStages {
     session.insertAll(decisionInput.clusterFacts());
     session.insertAll(handoverFacts.facts());
     session.insertAll(examinationFacts.facts());
+    session.insertAll(ClientNetworkFacts.of(state, decisionInput.nodes()));
     session.insertAll(MemoryFacts.of(state, decisionInput.nodes(), now, session::isReadByRules));
     session.fireStage(ASSESS);
     List<CloneOptions> cloneOptions = new ArrayList<>(session.facts(CloneOptions.class));

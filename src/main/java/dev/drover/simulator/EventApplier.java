@@ -180,6 +180,8 @@ final class EventApplier {
       network.split(split);
     } else if (event instanceof ScenarioEvent.LinkBreaks link) {
       network.breakLink(link);
+    } else if (event instanceof ScenarioEvent.ClientNetworkChanged change) {
+      change.nodes().forEach(node -> machines.setClientNetwork(node, change.works()));
     } else if (event instanceof ScenarioEvent.NetworkHeals) {
       network.heal();
     } else if (event instanceof ScenarioEvent.TicketChanged ticket) {

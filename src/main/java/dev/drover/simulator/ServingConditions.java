@@ -15,9 +15,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +40,7 @@ public final class ServingConditions {
   private final List<Answer> answers = new ArrayList<>();
   private final Map<String, ChainEvent.NodeLags> lags = new HashMap<>();
   private List<String> withoutNetwork = List.of();
+  private final Set<String> withoutClients = new HashSet<>();
   private boolean isChainHalted;
 
   /** Returns the conditions at the end of a simulation. */
@@ -58,7 +61,10 @@ public final class ServingConditions {
       isChainHalted = event instanceof ChainEvent.Halts;
     } else if (event instanceof ScenarioEvent.NetworkSplits split) {
       withoutNetwork = split.withoutReach();
+    } else if (event instanceof ScenarioEvent.ClientNetworkChanged change) {
+      change.nodes().forEach(change.works() ? withoutClients::remove : withoutClients::add);
     } else if (event instanceof ScenarioEvent.NetworkHeals) {
+      withoutClients.clear();
       withoutNetwork = List.of();
     } else {
       return false;
@@ -68,7 +74,7 @@ public final class ServingConditions {
 
   /** Whether clients reach a node. A node that has only lost other nodes still has its network. */
   public boolean hasNetwork(String node) {
-    return !withoutNetwork.contains(node);
+    return !withoutNetwork.contains(node) && !withoutClients.contains(node);
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.drover.model.fact.ObservedFailure;
 import dev.drover.model.fact.ObservedFencing;
 import dev.drover.model.fact.ObservedMode;
 import dev.drover.model.fact.ObservedMove;
+import dev.drover.model.fact.ObservedNetworkLoss;
 import dev.drover.model.fact.ObservedNode;
 import dev.drover.model.fact.ObservedOtherSigner;
 import dev.drover.model.fact.ObservedOverdueOperation;
@@ -63,6 +64,8 @@ class DiagnosisRulesTest {
         finds("fencing-pending RESTORE_QUORUM", cluster("noQuorum"), node(""), FENCING),
         finds("fencing-pending CONFIRM_FENCING", cluster("noQuorum pair"), node(""), FENCING),
         finds("node-unhealthy SHOW_ATTRIBUTES", node("red")),
+        finds("client-network-lost REPAIR_NETWORK", new ObservedNetworkLoss("a", "silence", "")),
+        finds("client-network-lost REPAIR_NETWORK", new ObservedNetworkLoss("a", "silence", "web")),
         finds("resource-unmanaged MANAGE_RESOURCE", web("unmanaged")),
         finds("resource-pinned CLEAR_MOVES", move(false, false), move(true, true)),
         finds("resource-banned CLEAR_MOVES", move(true, false), move(false, true)),

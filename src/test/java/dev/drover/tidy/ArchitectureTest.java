@@ -106,7 +106,7 @@ class ArchitectureTest {
   /** The edges that the simulated cluster replaces, and what runs in processes of its own. */
   private static final String REAL_MACHINE =
       ".*\\.(SystemEnvironment|LocalMachine|DaemonStopper|TcpHostProbe|RulesTrial"
-          + "|NodeLossRehearsal)(\\$.*)?";
+          + "|NodeLossRehearsal|LocalInterfaces)(\\$.*)?";
 
   private static final String SYSTEM_CALL =
       "java\\.(lang\\.System\\.(nanoTime|currentTimeMillis)|time\\.Instant\\.now(?=\\(\\))"

@@ -3,7 +3,10 @@ package dev.drover.analysis.diagnosis;
 import dev.drover.analysis.observation.ClusterObservation;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
+import dev.drover.model.AgentId;
 import dev.drover.model.NodeKind;
+import dev.drover.model.ResourceKind;
+import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.SettingSet;
@@ -12,6 +15,7 @@ import dev.drover.model.fact.ObservedCluster;
 import dev.drover.model.fact.ObservedDeparture;
 import dev.drover.model.fact.ObservedFencing;
 import dev.drover.model.fact.ObservedMode;
+import dev.drover.model.fact.ObservedNetworkLoss;
 import dev.drover.model.fact.ObservedNode;
 import dev.drover.model.fact.StartsAtBoot;
 import dev.drover.model.fact.ValueParser;
@@ -21,6 +25,7 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.NodeAssessment.RecoveryWaitCondition;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.status.ClientNetworkReport;
 import dev.drover.model.status.NodeState;
 import dev.drover.state.ConfigurationOverride;
 import java.time.Duration;
@@ -58,6 +63,7 @@ final class NodeObservations {
             !assessment.pacemakerConflicts().isEmpty(),
             observation.votes().expected() == 2));
     assessment.nodes().forEach(this::addNode);
+    ClientNetworkReport.lossesIn(observation.state().status()).forEach(this::addNetworkLoss);
     for (StartsAtBoot start :
         SingleNodeServices.startedAtBoot(configuration, observation.autostartedServices())) {
       facts.add(
@@ -111,6 +117,22 @@ final class NodeObservations {
     if (node.maintenance()) {
       addMode(name, "maintenance", false, decision.explanation().findMaintenanceRule(name));
     }
+  }
+
+  private void addNetworkLoss(String node, ClientNetworkReport.Loss loss) {
+    String services =
+        decision.assessment().resources().stream()
+            .filter(service -> service.primitives().anyMatch(part -> serves(service, part, node)))
+            .map(ResourceAssessment::id)
+            .collect(Collectors.joining(", "));
+    facts.add(new ObservedNetworkLoss(node, loss.evidence(), services));
+  }
+
+  private static boolean serves(ResourceAssessment service, ResourceAssessment part, String node) {
+    AgentId agent = part.agent();
+    return part.activeOn().contains(node)
+        && (agent == null || !agent.standard().equals("stonith"))
+        && (service.kind() != ResourceKind.CLONE || part.role() == Role.PROMOTED);
   }
 
   private boolean hasStandbyAttribute(String node) {

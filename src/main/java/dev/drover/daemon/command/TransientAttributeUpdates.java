@@ -3,6 +3,7 @@ package dev.drover.daemon.command;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Secrets;
+import dev.drover.model.status.ClientNetworkReport;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
@@ -261,14 +262,7 @@ public final class TransientAttributeUpdates {
                 measured.contains(name.attribute) || CheckConfig.isTimeAttribute(name.attribute));
     logged.forEach(
         (name, pendingValue) ->
-            lines.add(
-                "attribute `%s` of %s is %s"
-                    .formatted(
-                        name.attribute,
-                        name.node,
-                        pendingValue.value == null
-                            ? "removed"
-                            : "`" + Secrets.maskValue(name.attribute, pendingValue.value) + "`")));
+            describeChange(leader.state(), name, pendingValue.value).ifPresent(lines::add));
     List<NodeState> nodes = leader.state().status().nodes();
     leader.change(
         status ->
@@ -281,6 +275,16 @@ public final class TransientAttributeUpdates {
                   }
                 }),
         String.join("; ", lines));
+  }
+
+  private static Optional<String> describeChange(
+      ClusterState state, Name name, @Nullable String value) {
+    if (name.attribute.equals(ClientNetworkReport.ATTRIBUTE)) {
+      String before = values(state, name.node).getOrDefault(name.attribute, "");
+      return ClientNetworkReport.describeChange(name.node, before, Objects.toString(value, ""));
+    }
+    String shown = value == null ? "removed" : "`" + Secrets.maskValue(name.attribute, value) + "`";
+    return Optional.of("attribute `%s` of %s is %s".formatted(name.attribute, name.node, shown));
   }
 
   private static void setValue(Map<String, String> all, String attribute, @Nullable String value) {

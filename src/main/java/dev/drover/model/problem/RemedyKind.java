@@ -22,6 +22,9 @@ public enum RemedyKind {
   READ_LOG("", "ssh %1$s journalctl -u drover"),
   READ_OWN_LOG("", "journalctl -u drover"),
 
+  // The clients' network
+  REPAIR_NETWORK("check the cable and the switch port of %1$s, and the router", ""),
+
   // Failed resources. Each cleanup names the repair that must come first.
   REPAIR_AND_CLEAN_UP(
       "fix the cause, and then clean up the failures of %1$s", "drover resource cleanup %1$s"),

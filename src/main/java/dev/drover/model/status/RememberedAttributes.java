@@ -113,6 +113,7 @@ public record RememberedAttributes(Map<String, Value> values) {
                 FailureTimes.PREFIX,
                 "#digests-",
                 "#check-",
+                ClientNetworkReport.ATTRIBUTE,
                 "#node-unfenced")
             .anyMatch(name::startsWith);
   }

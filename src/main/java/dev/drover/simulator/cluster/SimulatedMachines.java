@@ -4,10 +4,12 @@ import dev.drover.model.Role;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -87,6 +89,7 @@ public final class SimulatedMachines {
 
   private final Map<String, Machine> machines = new LinkedHashMap<>();
   private final Map<String, Integer> networkPartitions = new LinkedHashMap<>();
+  private final Set<String> withoutClients = new HashSet<>();
   private final BrokenLinks brokenLinks = new BrokenLinks();
   private final List<StateChange> stateChanges = new ArrayList<>();
   private final boolean hasWorkerNodes;
@@ -217,12 +220,22 @@ public final class SimulatedMachines {
     withoutReach = names;
   }
 
+  /** Connects a machine to the clients' network or cuts it off, whatever splits there are. */
+  public void setClientNetwork(String name, boolean works) {
+    if (works) {
+      withoutClients.remove(name);
+    } else {
+      withoutClients.add(name);
+    }
+  }
+
   boolean hasReach(String name) {
-    return !withoutReach.contains(name);
+    return !withoutReach.contains(name) && !withoutClients.contains(name);
   }
 
   public void healNetwork() {
     withoutReach = List.of();
+    withoutClients.clear();
     networkPartitions.clear();
     brokenLinks.repairAll();
   }

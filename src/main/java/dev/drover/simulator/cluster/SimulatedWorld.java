@@ -46,6 +46,7 @@ public final class SimulatedWorld {
   private final SimulatedHandovers handovers = new SimulatedHandovers(this);
   private final SimulatedPair pair;
   private final SimulatedPostgresqlAgent postgresql;
+  private final SimulatedClientNetwork clientNetwork;
   private final ReportedClusterStatus initialStatus;
   private Configuration configuration;
   private Duration minimumRecheckInterval = Duration.ZERO;
@@ -85,6 +86,7 @@ public final class SimulatedWorld {
     workers.report(membership.partitions());
     monitors = new SimulatedMonitors(this, membership, faults);
     postgresql = new SimulatedPostgresqlAgent(this);
+    clientNetwork = new SimulatedClientNetwork(this, initialStatus);
   }
 
   public Configuration configuration() {
@@ -104,6 +106,7 @@ public final class SimulatedWorld {
           events.run();
           workers.report(membership.partitions());
           postgresql.update();
+          clientNetwork.update();
         };
     for (Partition partition : membership.partitions()) {
       Runnable inner = batch;

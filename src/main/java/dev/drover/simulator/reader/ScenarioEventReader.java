@@ -31,6 +31,9 @@ import java.util.function.Function;
 
 /** Reads the events of a scenario step. Each event is a map with one key, which names the event. */
 final class ScenarioEventReader {
+  private static final List<String> NETWORK_KEYS =
+      List.of("splits", "without-reach", "link-breaks", "loses-clients", "regains-clients");
+
   static final List<String> EVENT_NAMES =
       List.of(
           "comes-up",
@@ -344,8 +347,11 @@ final class ScenarioEventReader {
         MapReader.open(
             value,
             "the network",
-            List.of("splits", "without-reach", "link-breaks"),
+            NETWORK_KEYS,
             problemCollector);
+    if (splits.hasKey("loses-clients") || splits.hasKey("regains-clients")) {
+      return readClientNetwork(splits);
+    }
     if (splits.hasKey("link-breaks")) {
       return readLink(splits);
     }
@@ -375,6 +381,19 @@ final class ScenarioEventReader {
     withoutReach.forEach(node -> checkNodeOrWitness(node.value(), node.position()));
     return new ScenarioEvent.NetworkSplits(
         List.copyOf(partitions), withoutReach.stream().map(YamlNode.Scalar::value).toList());
+  }
+
+  private ScenarioEvent readClientNetwork(MapReader network) {
+    boolean works = !network.hasKey("loses-clients");
+    String key = works ? "regains-clients" : "loses-clients";
+    YamlNode value = network.requiredNode(key);
+    List<YamlNode.Scalar> nodes = network.texts(value, "nodes");
+    nodes.forEach(node -> checkNodeOrWitness(node.value(), node.position()));
+    if (NETWORK_KEYS.stream().filter(network::hasKey).count() > 1) {
+      problemCollector.add(value.position(), key, "it in an event of its own");
+    }
+    return new ScenarioEvent.ClientNetworkChanged(
+        nodes.stream().map(YamlNode.Scalar::value).toList(), works);
   }
 
   private ScenarioEvent readLink(MapReader network) {

@@ -23,6 +23,7 @@ public sealed interface ScenarioEvent
         ScenarioEvent.QuorumChanged,
         ScenarioEvent.NetworkSplits,
         ScenarioEvent.LinkBreaks,
+        ScenarioEvent.ClientNetworkChanged,
         ScenarioEvent.NetworkHeals,
         ScenarioEvent.TicketChanged,
         ScenarioEvent.HandoverSkipped,
@@ -158,6 +159,18 @@ public sealed interface ScenarioEvent
     @Override
     public String description() {
       return "the link between " + one + " and " + other + " breaks";
+    }
+  }
+
+  /**
+   * Nodes lose or regain their clients, their {@code reach} addresses and the fencing devices. A
+   * second network keeps all nodes in contact.
+   */
+  record ClientNetworkChanged(List<String> nodes, boolean works) implements ScenarioEvent {
+    @Override
+    public String description() {
+      return "the clients' network %s on %s"
+          .formatted(works ? "returns" : "fails", String.join(" and ", nodes));
     }
   }
 

@@ -75,6 +75,7 @@ final class IdleEventWarnings {
           .noneMatch(
               each ->
                   each instanceof ScenarioEvent.NetworkSplits
+                      || each instanceof ScenarioEvent.ClientNetworkChanged
                       || each instanceof ScenarioEvent.LinkBreaks);
     } else if (event instanceof AgentEvent.FencingDeviceRepaired
         || event instanceof AgentEvent.AgentRepaired) {

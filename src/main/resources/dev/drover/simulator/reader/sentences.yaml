@@ -247,6 +247,12 @@
 - event: {network: {link-breaks: [$1, $2]}}
   sentence: the link between {string} and {string} breaks
   example: the link between "node1" and "node2" breaks
+- event: {network: {loses-clients: $1}}
+  sentence: the clients' network fails on {names}
+  example: the clients' network fails on "node1"
+- event: {network: {regains-clients: $1}}
+  sentence: the clients' network returns on {names}
+  example: the clients' network returns on "node1"
 - event: {network: heals}
   sentence: the network heals
   example: the network heals

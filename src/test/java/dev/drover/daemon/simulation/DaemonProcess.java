@@ -7,6 +7,7 @@ import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.idle.Heap;
 import dev.drover.daemon.membership.HostProbe;
+import dev.drover.daemon.network.NetworkInterfaces;
 import dev.drover.executor.Examiner;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.ProcessWatch.ProcessTable;
@@ -174,6 +175,11 @@ public final class DaemonProcess implements DaemonEnvironment {
   @Override
   public HostProbe hostProbe() {
     return (address, timeout) -> cluster.network.probe(this, address, timeout);
+  }
+
+  @Override
+  public NetworkInterfaces networkInterfaces() {
+    return cluster.network.interfacesOf(machine.name);
   }
 
   @Override

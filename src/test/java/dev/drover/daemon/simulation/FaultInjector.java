@@ -256,6 +256,12 @@ public final class FaultInjector {
                       || (from.equals(argument) && to.equals(node)));
       case LOSE_POWER_SWITCH ->
           add(network.cuts, (from, to, link) -> link < 0 && from.equals(node));
+      case PULL_CLIENT_CABLE ->
+          both(
+              add(network.withoutCarrier, node),
+              add(
+                  network.cuts,
+                  (from, to, link) -> link <= 0 && (from.equals(node) || to.equals(node))));
       case CUT_LINK -> both(dropSent(node, argument), dropReceived(node, argument));
       case DROP_SENT -> dropSent(node, argument);
       case DROP_RECEIVED -> dropReceived(node, argument);

@@ -1,6 +1,7 @@
 package dev.drover.daemon.simulation;
 
 import dev.drover.daemon.membership.HostProbe;
+import dev.drover.daemon.network.NetworkInterfaces;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.transport.Backoff;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -39,6 +41,10 @@ public final class SimulatedNetwork {
   private static final long LINK_FAILOVER_MILLIS = 2000;
 
   public final List<Filter> cuts = new ArrayList<>();
+
+  /** The machines whose cable to the clients is pulled. */
+  final List<String> withoutCarrier = new ArrayList<>();
+
   final List<Filter> losses = new ArrayList<>();
   final List<Filter> replicationBlocks = new ArrayList<>();
 
@@ -135,6 +141,21 @@ public final class SimulatedNetwork {
 
   public boolean reachesPowerSwitch(String machine) {
     return worksBothWays(machine, POWER_SWITCH, -1);
+  }
+
+  /** Returns the one interface that leads to all addresses of services, and to the power switch. */
+  NetworkInterfaces interfacesOf(String machine) {
+    return new NetworkInterfaces() {
+      @Override
+      public CompletableFuture<Optional<String>> findInterfaceTo(String host) {
+        return CompletableFuture.completedFuture(Optional.of("eth0"));
+      }
+
+      @Override
+      public Carrier carrierOf(String name) {
+        return withoutCarrier.contains(machine) ? Carrier.MISSING : Carrier.PRESENT;
+      }
+    };
   }
 
   boolean canReplicate(String from, String to) {

@@ -199,7 +199,9 @@ public record Step(
     /** Cuts all links of all nodes, and their paths to the power switch and the reach address. */
     SWITCH_OUTAGE,
     /** Each command to the fencing device takes longer by the seconds in the argument. */
-    DEVICE_IS_SLOW
+    DEVICE_IS_SLOW,
+    /** Takes the carrier from the first link, which also leads to the power switch. */
+    PULL_CLIENT_CABLE
   }
 
   private static final Pattern FORMAT =
