@@ -126,6 +126,7 @@
   silent:
     - without: ClientNetworkWorks
     - with: {Stranded: [web, web, n1]}
+    - with: {Active: [web, n1, STARTED]}
     - with: {Signer: {resource: web, outermost: web}}
     - with:
         - Resource: {id: dbs, kind: CLONE, outermost: dbs}

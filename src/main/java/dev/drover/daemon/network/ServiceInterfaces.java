@@ -72,7 +72,7 @@ final class ServiceInterfaces {
   }
 
   private static boolean isDisabled(ResourceConfig resource) {
-    return "Stopped".equalsIgnoreCase(SettingSet.combine(resource.meta()).get("target-role"));
+    return ResourceConfig.isDisabled(SettingSet.combine(resource.meta()));
   }
 
   private static boolean isAddress(ResourceConfig resource) {

@@ -1,9 +1,9 @@
 package dev.drover.scheduler.facts;
 
-import dev.drover.model.status.ClusterState;
 import dev.drover.model.fact.ClientNetworkLost;
 import dev.drover.model.fact.ClientNetworkWorks;
 import dev.drover.model.status.ClientNetworkReport;
+import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -93,7 +93,11 @@ final class SimulatedClientNetwork {
   }
 
   private boolean hasCompany(String member) {
-    return world.membership().partitionOf(member).filter(own -> own.members().size() > 1).isPresent();
+    return world
+        .membership()
+        .partitionOf(member)
+        .filter(own -> own.members().size() > 1)
+        .isPresent();
   }
 
   private void report(Partition partition, String member) {

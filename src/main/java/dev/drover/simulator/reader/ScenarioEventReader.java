@@ -343,12 +343,7 @@ final class ScenarioEventReader {
       mapReader.oneOf(key, List.of("heals"));
       return new ScenarioEvent.NetworkHeals();
     }
-    MapReader splits =
-        MapReader.open(
-            value,
-            "the network",
-            NETWORK_KEYS,
-            problemCollector);
+    MapReader splits = MapReader.open(value, "the network", NETWORK_KEYS, problemCollector);
     if (splits.hasKey("loses-clients") || splits.hasKey("regains-clients")) {
       return readClientNetwork(splits);
     }

@@ -2,8 +2,8 @@ package dev.drover.daemon.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.daemon.membership.HostProbe.Result;
 import dev.drover.change.ConfigurationTextReader;
+import dev.drover.daemon.membership.HostProbe.Result;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClientNetworkReport;
 import dev.drover.model.status.ClientNetworkReport.Loss;

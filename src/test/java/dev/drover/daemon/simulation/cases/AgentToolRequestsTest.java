@@ -93,6 +93,8 @@ class AgentToolRequestsTest {
       cluster.begin(Step.Kind.LOSE_POWER_SWITCH, "n1");
       cluster.runFor(time);
       cluster.begin(Step.Kind.PARTITION, "n1");
+      // With a `reach` address, the service has moved before the split.
+      cluster.awaitLog("n2 leads, epoch 2");
       cluster.awaitRunning("web", "n2");
       return knowsOfFailedFencing(cluster, "n2");
     }

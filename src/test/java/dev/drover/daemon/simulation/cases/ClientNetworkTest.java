@@ -56,15 +56,18 @@ class ClientNetworkTest {
     "2, LOSE_POWER_SWITCH, true",
     "3, LOSE_POWER_SWITCH, false"
   })
-  void serviceMovesWithinFiveSecondsAndStays(int members, Kind fault, boolean hitsLeader) {
+  void serviceStartsElsewhereWithinFiveSecondsAndStays(
+      int members, Kind fault, boolean hitsLeader) {
     try (ScriptedCluster cluster = start(create(members))) {
       makeLeader(cluster, hitsLeader);
       Duration begin = cluster.now();
 
       Runnable repair = cluster.begin(fault, "n1");
-      cluster.awaitRunningElsewhere("web", "n1");
+      // The simulated agent then takes a random time of its own.
+      cluster.await("web starts again", () -> cluster.countCalls("start web") == 2);
 
       assertThat(cluster.now().minus(begin)).as(cluster::log).isLessThan(Duration.ofSeconds(5));
+      cluster.awaitRunningElsewhere("web", "n1");
       cluster.awaitProblem(LOSS);
       assertThat(cluster.events()).contains(LOSS);
       assertThat(cluster.succeed("why", Map.of("subject", "web"))).contains("clients' network");
@@ -80,8 +83,10 @@ class ClientNetworkTest {
   void shortInterruptionsMoveNothing() {
     try (ScriptedCluster cluster = start(create(2))) {
       for (int i = 0; i < 20; i++) {
-        cluster.beginFor(Kind.PULL_CLIENT_CABLE, "n1", Duration.ofMillis(300));
-        cluster.runFor(Duration.ofMillis(1030));
+        Runnable repair = cluster.begin(Kind.PULL_CLIENT_CABLE, "n1");
+        cluster.runFor(Duration.ofMillis(300));
+        repair.run();
+        cluster.runFor(Duration.ofMillis(730));
       }
       assertNothingMoved(cluster);
     }
@@ -99,10 +104,12 @@ class ClientNetworkTest {
   void failedRouterMovesNothingHoweverLongItFails() {
     try (ScriptedCluster cluster = start(create(2))) {
       for (int millis = 1000; millis < 5000; millis += 130) {
-        for (String member : List.of("n1", "n2")) {
-          cluster.beginFor(Kind.LOSE_POWER_SWITCH, member, Duration.ofMillis(millis));
-        }
-        cluster.runFor(Duration.ofMillis(millis + 12_070));
+        Runnable repairFirst = cluster.begin(Kind.LOSE_POWER_SWITCH, "n1");
+        Runnable repairSecond = cluster.begin(Kind.LOSE_POWER_SWITCH, "n2");
+        cluster.runFor(Duration.ofMillis(millis));
+        repairFirst.run();
+        repairSecond.run();
+        cluster.runFor(Duration.ofMillis(12_070));
       }
       assertThat(cluster.isLogged(LOSS)).isTrue();
       assertNothingMoved(cluster);
@@ -113,14 +120,15 @@ class ClientNetworkTest {
   @ValueSource(booleans = {false, true})
   void switchThatReturnsPortByPortMovesNothing(boolean hasBothLinks) {
     try (ScriptedCluster cluster = start(create(2))) {
-      cluster.beginFor(Kind.PULL_CLIENT_CABLE, "n2", Duration.ofSeconds(20));
-      cluster.beginFor(Kind.PULL_CLIENT_CABLE, "n1", MINUTE);
-      if (hasBothLinks) {
-        cluster.beginFor(Kind.ISOLATE, "n1", Duration.ofSeconds(22));
-        cluster.beginFor(Kind.ISOLATE, "n2", Duration.ofSeconds(20));
-      }
-      cluster.runFor(Duration.ofSeconds(40));
-      cluster.awaitProblem("clients may not reach");
+      Runnable activePort = cluster.begin(Kind.PULL_CLIENT_CABLE, "n1");
+      Runnable idlePort = cluster.begin(Kind.PULL_CLIENT_CABLE, "n2");
+      Runnable privatePorts = hasBothLinks ? cluster.begin(Kind.SWITCH_OUTAGE, "n1") : () -> {};
+      cluster.runFor(Duration.ofSeconds(20));
+      idlePort.run();
+      privatePorts.run();
+      cluster.runFor(MINUTE);
+      cluster.awaitProblem(LOSS);
+      activePort.run();
       assertNothingMoved(cluster);
     }
   }
