@@ -17,13 +17,8 @@ import java.util.List;
  * operator, {@code bin} for programs, and the cluster file.
  */
 public final class DemoFolder {
-  /**
-   * With the delay, the node that runs the group Peer wins if two nodes fence each other. It must
-   * be longer than fencing takes, which is about 100 ms in the demo.
-   */
   private static final String FENCING_OPTIONS =
-      "priority-fencing-delay: 2s # longer than fencing takes: 0.1 s here, but use 15 s with real devices\n"
-          + "  fencing-action: \"off\" # a fenced node stays off until the prompt gets `start`";
+      "fencing-action: \"off\" # a fenced node stays off until the prompt gets `start`";
 
   private static final int MAX_CONCURRENT_OPERATIONS = 8;
 
@@ -130,7 +125,7 @@ public final class DemoFolder {
   static String adaptClusterFile(String clusterFile) {
     return clusterFile
         .replaceAll("(?m)^  x-suppress-.*\\R(    .*\\R)*", "")
-        .replaceAll("priority-fencing-delay: \\S+", FENCING_OPTIONS)
+        .replaceAll("#.*\\R *priority-fencing-delay: \\S+", FENCING_OPTIONS)
         .replaceAll("agent: (ocf|systemd|lsb):\\S+", "agent: ocf:demo:dummy")
         .replaceAll("agent: stonith:\\S+", "agent: stonith:fence_demo")
         .replaceAll("(pcmk_host_list: \\w+), ip: [^}]*", "$1")
