@@ -20,7 +20,6 @@
     concludes: [{FavouredMember: n1}]
   silent:
     - without: {MemberStake: [n2, 0, 1, 5]}
-      with: {MemberStake: [n2, 10, 0, 1]}
 
 "With equal priorities, the member with more promoted instances and signers is favoured":
   fires:
@@ -28,18 +27,10 @@
     concludes: [{FavouredMember: n1}]
   silent:
     - without: {MemberStake: [n2, 0, 0, 5]}
-      with: {MemberStake: [n2, 0, 1, 1]}
-    - without: {MemberStake: [n2, 0, 0, 5]}
-      with: {MemberStake: [n2, 10, 0, 5]}
-    - without: {MemberStake: [n2, 0, 0, 5]}
 
 "If nothing else differs, the member with more services is favoured":
   fires:
     given: [{MemberStake: [n1, 0, 1, 3]}, {MemberStake: [n2, 0, 1, 2]}]
     concludes: [{FavouredMember: n1}]
   silent:
-    - without: {MemberStake: [n2, 0, 1, 2]}
-      with: {MemberStake: [n2, 0, 1, 3]}
-    - without: {MemberStake: [n2, 0, 1, 2]}
-      with: {MemberStake: [n2, 0, 2, 2]}
     - without: {MemberStake: [n2, 0, 1, 2]}

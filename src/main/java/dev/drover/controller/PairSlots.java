@@ -57,9 +57,25 @@ public final class PairSlots {
             .orElseThrow();
     FencingSlot slot =
         members.stream()
-            .map(each -> timesOf(each).slot())
+            .map(this::slotFor)
             .reduce(new FencingSlot(skew.toMillis(), 0, 0), FencingSlot::covering);
     return SlotPlan.favour(member, slot.stretchedTo(statedDelay().toMillis()), leadMs);
+  }
+
+  /** A level that is used only after another has failed is hardly ever measured. */
+  private FencingSlot slotFor(String target) {
+    FencingSlot measured = timesOf(target).slot();
+    return hasFallback(target) ? measured.covering(FencingSlot.UNMEASURED) : measured;
+  }
+
+  private boolean hasFallback(String target) {
+    List<List<String>> levels = FencingTopologyBuilder.build(state, now).levelsFor(target);
+    long candidates =
+        FencingDevice.withoutObservers(devices()).stream()
+            .map(device -> device.options().hosts())
+            .filter(hosts -> !hosts.isSpecified() || hosts.contains(target))
+            .count();
+    return levels.size() > 1 || candidates > (levels.isEmpty() ? 1 : levels.get(0).size());
   }
 
   /** Describes the agreed plan; empty while it favours nobody, or no device could carry it out. */
@@ -76,7 +92,12 @@ public final class PairSlots {
             members.get(1 - members.indexOf(favoured)),
             slot,
             statedDelay(),
-            members.stream().filter(member -> timesOf(member).latest().isEmpty()).toList()));
+            members.stream()
+                .filter(
+                    member ->
+                        timesOf(member).latest().isEmpty()
+                            && members.stream().noneMatch(this::hasFallback))
+                .toList()));
   }
 
   /** Returns the times that the present devices have taken to fence a member. */

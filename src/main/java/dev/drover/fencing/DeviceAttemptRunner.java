@@ -61,6 +61,7 @@ final class DeviceAttemptRunner {
   private boolean hasStarted;
   private volatile boolean hasLevelStarted;
   private boolean wasOutdated;
+  private boolean isAfterUngatedLevel;
   private volatile boolean isUnwanted;
   private volatile boolean isDelayShortened;
   private volatile List<FencingDevice> level = List.of();
@@ -107,9 +108,15 @@ final class DeviceAttemptRunner {
     return permit.gate().isPresent();
   }
 
-  /** Tells the gate of a level that may be needed later. */
-  void expectLevel(List<FencingDevice> devices) {
-    gateOf(devices).ifPresent(gate -> gate.expect(devices));
+  /**
+   * Tells the gate of a level that may be needed later. While the partner waits for a crash dump,
+   * it cannot use its slot, so the time before the following levels does not count.
+   */
+  synchronized void expectLevel(List<FencingDevice> devices) {
+    isAfterUngatedLevel |= gateOf(devices).isEmpty();
+    if (!isAfterUngatedLevel) {
+      permit.gate().orElseThrow().expect(devices);
+    }
   }
 
   /** Waiting for a crash dump harms nobody, and takes longer than a slot. */
@@ -229,7 +236,7 @@ final class DeviceAttemptRunner {
         hasDelays
             ? delayDevice(device, action)
             : CompletableFuture.completedFuture(findObstacle(null));
-    FencingDevice called = hasDelays ? device : device.withoutDelayOfAgent();
+    FencingDevice called = hasGate() ? device.withoutDelayOfAgent() : device;
     return delay
         .thenCompose(
             obstacle ->
@@ -259,7 +266,9 @@ final class DeviceAttemptRunner {
           deadline().isDone() ? Optional.of(SLOT_ENDED) : Optional.empty());
     }
     return gate.admit(level)
-        .thenApply(
+        .applyToEither(
+            cancellation.thenApply(
+                cancelled -> LevelGate.Admission.refused("the request was cancelled")),
             answer -> {
               if (answer.refusal() != null) {
                 return Optional.of(answer.refusal());

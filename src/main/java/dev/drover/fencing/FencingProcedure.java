@@ -12,8 +12,10 @@ import dev.drover.model.fact.FenceAgentKind;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -27,6 +29,10 @@ final class FencingProcedure {
   private final TargetCheck targetCheck;
   private final DeviceAttemptRunner attempts;
   private final FencingRequest request;
+
+  /** Each device is checked once, because that may need a call of its agent. */
+  private final Map<FencingDevice, CompletableFuture<CheckResult>> checks =
+      new ConcurrentHashMap<>();
 
   /** The devices that are being asked, or those that succeeded. */
   private volatile List<FencingDevice> usedDevices = List.of();
@@ -156,7 +162,8 @@ final class FencingProcedure {
 
   private CompletableFuture<Boolean> tryDevices() {
     List<CheckedDevice> candidates = checkDevices(configuration.devices());
-    candidates.forEach(candidate -> expectIfAllCanFence(List.of(candidate)));
+    FencingDevice.withoutObservers(configuration.devices())
+        .forEach(device -> expect(List.of(device.id())));
     return anySucceeds(
         candidates,
         candidate ->
@@ -219,7 +226,9 @@ final class FencingProcedure {
 
   /** Checks all devices at the same time, so that the delays of slow ones do not add up. */
   private List<CheckedDevice> checkDevices(List<FencingDevice> devices) {
-    return devices.stream().map(device -> new CheckedDevice(device, check(device))).toList();
+    return devices.stream()
+        .map(device -> new CheckedDevice(device, checks.computeIfAbsent(device, this::check)))
+        .toList();
   }
 
   private CompletableFuture<CheckResult> check(FencingDevice device) {

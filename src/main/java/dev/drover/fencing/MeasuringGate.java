@@ -8,7 +8,6 @@ import dev.drover.fencing.slots.DeviceTimes;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** Admits each level after one query of the power status, whatever the answer is. */
 public final class MeasuringGate implements LevelGate {
@@ -17,9 +16,8 @@ public final class MeasuringGate implements LevelGate {
   private final TaskTimer timer;
   private final GateListener listener;
 
-  /** Null unless the admitted level has reported that the node is on. */
-  private volatile @Nullable Duration statusTime;
-
+  private volatile PowerAnswer.Kind status = PowerAnswer.Kind.SILENT;
+  private volatile Duration statusTime = Duration.ZERO;
   private volatile Duration admittedAt = Duration.ZERO;
 
   /** Creates a gate for one request. */
@@ -47,17 +45,19 @@ public final class MeasuringGate implements LevelGate {
         .thenApply(
             answer -> {
               admittedAt = timer.now();
-              statusTime = answer.kind() == PowerAnswer.Kind.ON ? admittedAt.minus(askedAt) : null;
+              status = answer.kind();
+              statusTime = admittedAt.minus(askedAt);
               return Admission.unlimited();
             });
   }
 
   @Override
   public void levelEnded(boolean hasSucceeded) {
-    Duration status = statusTime;
-    if (hasSucceeded && status != null) {
-      listener.measured(
-          node, new DeviceTimes(status.toMillis(), timer.now().minus(admittedAt).toMillis()));
+    long offMs = timer.now().minus(admittedAt).toMillis();
+    if (hasSucceeded && status == PowerAnswer.Kind.ON) {
+      listener.measured(node, new DeviceTimes(statusTime.toMillis(), offMs));
+    } else if (hasSucceeded && status == PowerAnswer.Kind.UNSUPPORTED) {
+      listener.measured(node, DeviceTimes.withoutStatus(offMs));
     }
   }
 

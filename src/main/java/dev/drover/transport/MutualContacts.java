@@ -34,8 +34,10 @@ final class MutualContacts {
       return;
     }
     lastHeard.put(node.name(), now);
-    if (frame.kind() == Frame.HEARTBEAT && frame.payload().length == Long.BYTES) {
-      long silenceMs = Math.max(0, ByteBuffer.wrap(frame.payload()).getLong());
+    if (frame.kind() == Frame.HEARTBEAT) {
+      // The first heartbeat of a connection states no time, but follows a handshake.
+      boolean statesTime = frame.payload().length == Long.BYTES;
+      long silenceMs = statesTime ? Math.max(0, ByteBuffer.wrap(frame.payload()).getLong()) : 0;
       lastMutual.put(node.name(), now.minusMillis(silenceMs));
     }
   }

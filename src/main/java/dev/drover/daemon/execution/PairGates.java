@@ -66,6 +66,11 @@ final class PairGates implements GateListener {
   @Override
   public synchronized void measured(String node, DeviceTimes times) {
     measurements.put(node, times);
+    context
+        .logger()
+        .log(
+            "the devices of %s count with %d ms for the status, and %d ms for off"
+                .formatted(node, times.statusMs(), times.offMs()));
   }
 
   @Override

@@ -137,7 +137,10 @@ final class SlotTiming implements FencingTiming, SlotGate.Surroundings {
 
   @Override
   public boolean isCatchingUp() {
-    return !context.pauses().timeToCatchUp().isZero()
+    // A short stall must not cost the favoured member its slot.
+    boolean mayWait = !plan.favours(context.node()) || context.pauses().hadLongPauseSince(lostAt);
+    return mayWait
+        && !context.pauses().timeToCatchUp().isZero()
         && since(lostAt).toMillis() < CYCLES_OF_PATIENCE * plan.cycleMs();
   }
 

@@ -81,12 +81,7 @@ public final class TwoMemberFailover implements PairFailover {
     this.isClosed = isClosed;
     this.fencings =
         new PartnerFencings(
-            context,
-            replicatedState,
-            rules,
-            schedule,
-            this::isPartner,
-            onFailedFencing);
+            context, replicatedState, rules, schedule, this::isPartner, onFailedFencing);
     facts =
         new FailoverFacts(context, replicatedState, membership, nodeWorker, versions, leadership);
     contact = new ContactRecorder(context, log, nodeWorker);

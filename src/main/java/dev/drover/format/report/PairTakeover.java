@@ -11,7 +11,7 @@ import java.util.List;
  * Says which member of a pair survives a split, and how long the other one waits before it fences.
  *
  * @param stated the longest fencing delay of the configuration
- * @param unmeasured the members that the present devices have not turned off while they ran
+ * @param unmeasured the members whose fencing could shorten the slot
  */
 public record PairTakeover(
     String favoured, String other, Duration slot, Duration stated, List<String> unmeasured) {
@@ -20,7 +20,7 @@ public record PairTakeover(
     List<String> lines = new ArrayList<>();
     Duration rounded = slot.plusMillis(500).truncatedTo(ChronoUnit.SECONDS);
     lines.add(
-        "%s survives a split. If it hangs or loses its network, %s waits %s before it fences."
+        "%s survives a split. If it loses its network, %s waits %s before it fences."
             .formatted(favoured, other, DurationFormat.format(rounded)));
     if (stated.compareTo(slot) >= 0) {
       lines.add(

@@ -91,7 +91,7 @@ class ExplorerTest {
         .containsEntry("the network splits", "unaffected")
         .containsEntry("a loses power, fencing of a fails", "stays down")
         .containsEntry("a enters standby, start of web fails on b", "moves to b, 13 s");
-    assertThat(result.result()).isEqualTo(Exploration.Result.STAYS_DOWN);
+    assertThat(result.result()).isEqualTo(Exploration.Result.PASSED);
     assertThat(effects(result))
         .containsEntry("a enters standby, stop of web fails on a", "moves to b, 4 s")
         .containsEntry("a enters standby, stop of web fails on a (hangs)", "moves to b, 103 s");

@@ -32,6 +32,14 @@ class FencingSlotsTest {
         - {locate: web, on: n1, score: 50}
       """;
 
+  private static final String LEVELS =
+      """
+          - {primitive: bmc, agent: "stonith:fence_simulated", parameters: {ip: 192.0.2.9, pcmk_host_list: "n1 n2"}}
+        fencing:
+          - {node: n1, level: 1, devices: bmc}
+          - {node: n1, level: 2, devices: power}
+        constraints:""";
+
   private static ScriptedCluster pair(
       UnaryOperator<String> edit, Consumer<ScriptedCluster> prepare, Feature... features) {
     ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 0, features));
@@ -153,19 +161,12 @@ class FencingSlotsTest {
   @ParameterizedTest
   @ValueSource(strings = {"slow", "without status", "two levels", "without reach", "unsteady"})
   void pairFailsOverWithADeviceThatIs(String kind) {
-    String levels =
-        """
-          - {primitive: bmc, agent: "stonith:fence_simulated", parameters: {ip: 192.0.2.9, pcmk_host_list: "n1 n2"}}
-        fencing:
-          - {node: n1, level: 1, devices: bmc}
-          - {node: n1, level: 2, devices: power}
-        constraints:""";
     UnaryOperator<String> edit =
         file ->
             switch (kind) {
               case "slow" ->
                   file.replace("{pcmk_host_list", "{pcmk_reboot_timeout: 90s, pcmk_host_list");
-              case "two levels" -> file.replace("constraints:", levels);
+              case "two levels" -> file.replace("constraints:", LEVELS);
               default -> file;
             };
     Feature network = kind.equals("without reach") ? Feature.SNAPSHOTS : Feature.NETWORK_CHECK;
@@ -187,6 +188,20 @@ class FencingSlotsTest {
       cluster.runFor(Duration.ofSeconds(kind.equals("slow") ? 115 : 20));
 
       assertThat(cluster.isRunning("web", "n2")).as(cluster::log).isTrue();
+    }
+  }
+
+  @Test
+  void partnerThatReturnsEndsTheWaitOfTheSecondLevel() {
+    try (ScriptedCluster cluster = pair(file -> file.replace("constraints:", LEVELS), each -> {})) {
+      cluster.simulation.powerSwitch.actionDelay = Duration.ofSeconds(30);
+      Runnable reconnect = cluster.begin(Kind.ISOLATE, "n1");
+      cluster.runFor(Duration.ofSeconds(20));
+
+      reconnect.run();
+      cluster.runFor(Duration.ofSeconds(8));
+
+      cluster.assertLogged("n2: fencing n1 failed: `bmc`");
     }
   }
 

@@ -61,8 +61,8 @@ class PowerCheckFailoverTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", ", device-delay"})
-  void pairAlwaysChecksThePower(String features) {
-    Outcome outcome = play(features, POWER_LOSS);
+  void pairFailsOverAtOnceAfterAPowerLoss(String features) {
+    Outcome outcome = play(", power-check" + features, POWER_LOSS);
     assertTrue(
         outcome.failoverMillis() > 0 && outcome.failoverMillis() < 10_000, outcome.toString());
   }
