@@ -1,5 +1,5 @@
 # A stop that began without a leader had no result of its own. The new leader waited for it for ever.
-seed 465090, members 2, workers 2, two-links, promotable, slow-agents, device-delay
+seed 465093, members 2, workers 2, two-links, promotable, slow-agents, device-delay
 60s device-fails host for 30.3s
 60s on operation isolate subject for 11.3s
 60s on operation power-loss subject for 215s
