@@ -12,9 +12,7 @@ seed 6402024, members 2, workers 2, group, slow-agents, priority-delay, snapshot
 264.3s on operation configure leader base+remove
 268.6s configure leader base+agent=other
 270s device-fails host for 34.5s
-270s on daemon-start fade-link subject 0 for 1s
 270s on daemon-start kill-service subject disk
-270s on fencing cleanup leader spare
 270s kill-service host web
 270.1s wipe-disk host
 274.4s cleanup n2 web

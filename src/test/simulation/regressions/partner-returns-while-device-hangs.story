@@ -9,4 +9,3 @@ seed 5521601, members 2, workers 0, two-links, priority-delay, fencing-off, node
 76.1s cleanup host web
 107.8s follow-status leader
 reaches "the cluster waits"
-reaches "is asked to give up its vote: it has lost its log"

@@ -1,5 +1,5 @@
 # Operations that could not be sent counted as failed, so a healthy member fenced itself later.
-seed 5931042, members 2, workers 1, two-links, group, device-delay, priority-delay, snapshots, power-check, slow-disks, remote-node, reconnect-interval, spare-machines, validator
+seed 5931042, members 2, workers 1, two-links, group, device-delay, priority-delay, snapshots, power-check, slow-disks, remote-node, reconnect-interval, spare-machines, validator, turns
 25s configure-for-good n1 base+migration-threshold=1+on-fail=standby+shutdown-lock=true+multiple-active=stop_unexpected
 57.199s on fault isolate leader for 15.8s
 57.2s change-nodes n2 readdress

@@ -1,5 +1,5 @@
 # A takeover was delayed by a disk that hung. It then started a service that the reachable member was running.
-seed 8200176, members 2, workers 0, slow-agents, network-check, snapshots, slow-disks, validator, safe-twice
+seed 8200176, members 2, workers 0, slow-agents, network-check, snapshots, slow-disks, validator, safe-twice, turns
 60s device-fails leader for 9.2s
 60s on election power-loss subject for 2.7s
 60s on operation kill-and-start-slowly subject for 4.4s

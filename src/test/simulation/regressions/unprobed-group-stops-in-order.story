@@ -1,5 +1,5 @@
 # After an accepted loss of changes, a group runs on a node that the older configuration never probes.
-seed 4708359, members 2, workers 2, group, power-check, slow-disks
+seed 4708359, members 2, workers 2, group, power-check, slow-disks, turns
 25s configure-for-good n1 base+on-fail=stop+stop-on-fail=block+start-failure-is-fatal=false+migration-threshold=3
 60.1s shut-down w1 for 1.1s
 60.8s on operation isolate subject for 0.2s
