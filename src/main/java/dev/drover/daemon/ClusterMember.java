@@ -499,6 +499,7 @@ public final class ClusterMember
     parts.pair.check();
     parts.slotAgreement.check();
     parts.partnerContact.store();
+    parts.formerLogToken.check(parts.logStatusExchange);
     parts.nodeListExchange.readLog();
     parts.nodeListUpdater.proceed();
     if (isStarting && followsOrHasDecided()) {

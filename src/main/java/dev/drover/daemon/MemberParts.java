@@ -25,6 +25,7 @@ import dev.drover.daemon.membership.BlockedLogDetector;
 import dev.drover.daemon.membership.DiskMonitor;
 import dev.drover.daemon.membership.FailureDetector;
 import dev.drover.daemon.membership.FaultyNodes;
+import dev.drover.daemon.membership.FormerLogToken;
 import dev.drover.daemon.membership.HealthExchange;
 import dev.drover.daemon.membership.HypervisorPoller;
 import dev.drover.daemon.membership.LogStatusExchange;
@@ -84,6 +85,7 @@ final class MemberParts {
   final FailureDetector failureDetector;
   final HypervisorPoller hypervisors;
   final NodeWorker nodeWorker;
+  final FormerLogToken formerLogToken;
   final WatchdogLeaseRequester leaseRequester;
   final Pair pair;
   final LastMutualContact partnerContact;
@@ -175,8 +177,7 @@ final class MemberParts {
             fencing.powerStatus());
 
     nodeWorker = runtime.createWorker(sender, member::operationEnded);
-    // A leader that was deposed while this member was down may announce itself first.
-    nodeWorker.executor().acceptLeader(log.latestLeaderToken());
+    formerLogToken = new FormerLogToken(log, nodeWorker);
     leaseRequester =
         new WatchdogLeaseRequester(
             site.node(),

@@ -265,6 +265,14 @@ public final class RaftReplica implements AutoCloseable {
     return logIdentity.epoch();
   }
 
+  /** Returns the latest term that this member knows; null if its log is closed. */
+  public @Nullable EpochAndTerm latestTerm() {
+    GroupView openGroup = group();
+    return openGroup == null
+        ? null
+        : new EpochAndTerm(openGroup.logIdentity().epoch(), openGroup.term());
+  }
+
   /** Returns the identity of this member's log. */
   public LogIdentity logIdentity() {
     return logIdentity;

@@ -13,6 +13,8 @@ import java.util.Set;
  * Remembers what has truly happened to each node, as far as it decides whether the node may act.
  */
 final class MemberHistory {
+  final PartnerSilences silences;
+
   private final SimulatedCluster cluster;
 
   /** The boots in which a member has led or followed, and was not shut down since. */
@@ -40,6 +42,7 @@ final class MemberHistory {
 
   MemberHistory(SimulatedCluster cluster) {
     this.cluster = cluster;
+    this.silences = new PartnerSilences(cluster, this);
   }
 
   /** Is called once a second. */
@@ -47,6 +50,7 @@ final class MemberHistory {
     for (String name : cluster.nodes.voterNames()) {
       observeContact(cluster.machine(name));
     }
+    silences.observe();
     Optional<SimulatedMachine> leader = cluster.partitions.elected();
     boolean isLed = leader.isPresent();
     leader.ifPresent(elected -> lastLeader = elected.name);
@@ -94,15 +98,20 @@ final class MemberHistory {
             && cluster.raft.leadsOrFollows(machine.name);
     int seconds = hasLeader ? secondsWithLeader.getOrDefault(machine.name, 0) + 1 : 0;
     secondsWithLeader.put(machine.name, seconds);
-    if (seconds >= 3 && !machine.process().isEnding) {
+    if (hasSteadyLeader(machine.name) && !machine.process().isEnding) {
       bootsWithContact.put(machine.name, machine.boot);
     }
     OngoingFaults faults = cluster.faults.ongoing;
     if (faults.isImpaired(machine.name) || faults.has(Step.Kind.BLOCK_REPLICATION)) {
       hinderedVoters.add(machine.name);
-    } else if (seconds >= 3) {
+    } else if (hasSteadyLeader(machine.name)) {
       hinderedVoters.remove(machine.name);
     }
+  }
+
+  /** Whether a member has had the latest log and a leader for some seconds. */
+  boolean hasSteadyLeader(String name) {
+    return secondsWithLeader.getOrDefault(name, 0) >= 3;
   }
 
   /** Notes that a daemon has started. Its node joins again, even if it was never marked as lost. */

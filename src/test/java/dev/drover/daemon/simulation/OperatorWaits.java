@@ -114,6 +114,8 @@ final class OperatorWaits {
         remedy = Remedy.CONFIRMATION_OR_RECONNECTION;
       }
       return wait(cannotFence ? lackOfFencing() : Wait.PAIR_IN_MAINTENANCE, remedy, withLog);
+    } else if (isAlone && mustDoubtItsLog(withLog.get(0))) {
+      return wait(Wait.EMPTIED_PARTNER, Remedy.CONFIRMATION, withLog);
     } else if (!isLed && hasBootedWithoutFormerPartner(members)) {
       return wait(Wait.BOOTED_ALONE, Remedy.CONFIRMATION_OR_REPAIR, members);
     } else if (isLed && isInMaintenance) {
@@ -128,6 +130,12 @@ final class OperatorWaits {
       return wait(Wait.SHUTDOWN_LOCK, Remedy.REPAIR, members);
     }
     return Optional.empty();
+  }
+
+  /** A member that may take over without fencing accepts the loss of changes anyway. */
+  private boolean mustDoubtItsLog(SimulatedMachine member) {
+    return cluster.history.silences.hasMetEmptiedPartner(member.name)
+        && !(setup.has(Feature.SAFE_TWICE) && storedFile(member).marksAllServices());
   }
 
   private Wait lackOfFencing() {

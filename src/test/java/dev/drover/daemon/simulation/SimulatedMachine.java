@@ -507,6 +507,7 @@ public final class SimulatedMachine implements Closeable {
   public void wipeDisk() {
     killDaemon();
     cluster.history.logDestroyed(name);
+    cluster.history.silences.diskEmptied(name);
     cluster.raft.wipe(name);
     changeDisk(() -> DurableFiles.delete(site.dataFolder().resolve("log")));
   }

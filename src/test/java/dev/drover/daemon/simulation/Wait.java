@@ -14,6 +14,9 @@ public enum Wait {
   /** A member of a pair has booted, and the other one is unreachable or has lost its log. */
   BOOTED_ALONE,
 
+  /** The members of a pair were apart, and one has returned with an empty disk. */
+  EMPTIED_PARTNER,
+
   /** A member of a pair has no vote or cannot write to its disk, and the other one is lost. */
   NO_VOTE,
 
