@@ -27,7 +27,9 @@ public final class FormerLogToken {
 
   /** Restarts the daemon if the token outranks the true leader. Called once a second. */
   public void check(LogStatusExchange exchange) {
-    if (outranksLeader() && !nodeWorker.isChangingResources() && !nodeWorker.isShutdownRequested()) {
+    if (outranksLeader()
+        && !nodeWorker.isChangingResources()
+        && !nodeWorker.isShutdownRequested()) {
       exchange.restartWithOwnLog("a log of an earlier epoch or term has replaced the former one");
     }
   }

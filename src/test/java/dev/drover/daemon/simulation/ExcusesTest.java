@@ -31,6 +31,7 @@ class ExcusesTest {
                     PairFencingCheck.class,
                     PairHistories.class,
                     Partitions.class,
+                    PartnerSilences.class,
                     ProgressCheck.class,
                     RecoveryCheck.class,
                     SafetyCheck.class,

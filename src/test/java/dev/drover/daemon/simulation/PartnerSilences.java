@@ -42,7 +42,7 @@ final class PartnerSilences {
             .toList();
     for (SimulatedMachine member : members) {
       int seconds = secondsWithoutDaemon.getOrDefault(member.name, 0);
-      secondsWithoutDaemon.put(member.name, member.member().isPresent() ? 0 : seconds + 1);
+      secondsWithoutDaemon.put(member.name, hasDaemon(member) ? 0 : seconds + 1);
     }
     if (members.size() == 2) {
       observe(members.get(0), members.get(1));
@@ -68,12 +68,17 @@ final class PartnerSilences {
   }
 
   private boolean isSilent(SimulatedMachine partner, SimulatedMachine listener) {
-    boolean isPaused = partner.member().isPresent() && !partner.isRunning();
+    boolean isPaused = hasDaemon(partner) && !partner.isRunning();
     return !partner.isOn()
         || !cluster.network.isConnected(listener.name, partner.name)
         || isPaused
         || partner.cannotWork()
         || secondsWithoutDaemon.getOrDefault(partner.name, 0) > RESTART_SECONDS;
+  }
+
+  private static boolean hasDaemon(SimulatedMachine machine) {
+    DaemonProcess process = machine.process();
+    return process != null && process.daemon != null;
   }
 
   private void endSilence(SimulatedMachine member) {
