@@ -1,6 +1,6 @@
 "A stranded service stays while a part of it is unmanaged":
   fires:
-    given: [{Stranded: [site, web, n1]}, {Unmanaged: [web, web, false]}, {ClientNetworkWorks: [n2, n1, true]}]
+    given: [{StrandedService: [site, web, n1]}, {Unmanaged: [web, web, false]}, {ClientNetworkWorks: [n2, n1, true]}]
     concludes: [{UnfitRefuge: [site, n2]}]
   silent:
     - changed: {Unmanaged: [db, db, false]}
@@ -8,7 +8,7 @@
 "A stranded service does not move to a member on which its examination has failed":
   fires:
     given:
-      - Stranded: [site, web, n1]
+      - StrandedService: [site, web, n1]
       - FailedExamination: {resource: web, node: n2, notice: false, provider: ""}
     concludes: [{UnfitRefuge: [site, n2]}]
   silent:
@@ -18,7 +18,7 @@
 "A stranded promoted role moves only to an instance that runs and is fully ready":
   fires:
     given:
-      - Stranded: [dbs, db, n1]
+      - StrandedService: [dbs, db, n1]
       - LastLocation: [db, PROMOTED, n1, 0]
       - ClientNetworkWorks: [n2, n1, true]
     concludes: [{UnfitRefuge: [dbs, n2]}]
@@ -29,7 +29,7 @@
 "A stranded service moves only to a healthy instance of the clone that it needs":
   fires:
     given:
-      - Stranded: [address, address, n1]
+      - StrandedService: [address, address, n1]
       - Resource: {id: address, outermost: address}
       - Resource: {id: "proxy:1", baseName: proxy, kind: PRIMITIVE, anonymous: true, outermost: proxies, options: {drover-check.up.tcp: "80"}}
       - ColocationPair: {dependent: address, primary: proxies, score: INFINITY, nodeAttribute: "#uname"}
@@ -41,7 +41,7 @@
 "A stranded service displaces only its own follower, or a service of lower priority":
   fires:
     given:
-      - Stranded: [peer, peer, n1]
+      - StrandedService: [peer, peer, n1]
       - Resource: {id: peer, outermost: peer}
       - Resource: {id: ctz, kind: PRIMITIVE, outermost: ctz}
       - ColocationPair: {dependent: ctz, primary: peer, score: -INFINITY}
@@ -56,7 +56,7 @@
 "A stranded signer waits 30 s for its network":
   fires:
     given:
-      - Stranded: [peer, peer, n1]
+      - StrandedService: [peer, peer, n1]
       - Signer: {resource: peer, outermost: peer}
       - TrueSince: ["#without-client-network", n1, 1000, 29]
       - ClientNetworkWorks: [n2, n1, true]
@@ -68,7 +68,7 @@
 "A stranded signer moves only to a member whose follower passes its checks":
   fires:
     given:
-      - Stranded: [peer, peer, n1]
+      - StrandedService: [peer, peer, n1]
       - Signer: {resource: peer, outermost: peer}
       - ClientNetworkWorks: [n2, n1, true]
     concludes: [{UnfitRefuge: [peer, n2]}]
@@ -78,7 +78,7 @@
 "A stranded service whose move has failed waits five minutes before the next one":
   fires:
     given:
-      - Stranded: [web, web, n1]
+      - StrandedService: [web, web, n1]
       - TrueSince: ["#without-client-network", n1, 1000, 100]
       - CurrentTime: 1100
       - BecameTrue: ["#evacuated-n1", web, 1002, 1]

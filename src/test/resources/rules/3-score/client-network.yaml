@@ -12,7 +12,7 @@
       - LastLocation: [db, PROMOTED, n1, 0]
       - Resource: {id: "db:0", baseName: db, kind: PRIMITIVE, outermost: dbs, standard: ocf}
       - Active: ["db:0", n1, PROMOTED]
-    concludes: [{Stranded: [dbs, db, n1]}]
+    concludes: [{StrandedService: [dbs, db, n1]}]
   silent:
     - changed: {Active: ["db:0", n1, UNPROMOTED]}
     - changed: {ClientNetworkLost: n2}
@@ -20,10 +20,10 @@
 
 "A stranded service is stranded with itself":
   fires:
-    given: [{Stranded: [web, web, n1]}]
+    given: [{StrandedService: [web, web, n1]}]
     concludes: [{StrandedWith: [web, web]}]
   silent:
-    - without: Stranded
+    - without: StrandedService
 
 "Stranded services that must share a node move only together":
   fires:
@@ -32,16 +32,16 @@
       - Resource: {id: web, outermost: web}
       - Resource: {id: db, outermost: db}
       - ColocationPair: {dependent: web, primary: db, score: INFINITY}
-      - Stranded: [db, db, n1]
+      - StrandedService: [db, db, n1]
     concludes: [{StrandedWith: [web, db]}]
   silent:
     - changed: {ColocationPair: {dependent: web, primary: db, score: 100}}
-    - without: Stranded
+    - without: StrandedService
 
 "A stranded service may move to a member that has kept the clients' network throughout, and is ready for it":
   fires:
     given:
-      - Stranded: [web, web, n1]
+      - StrandedService: [web, web, n1]
       - TrueSince: ["#without-client-network", n1, 1000, 0]
       - ClientNetworkWorks: [n2, n1, true]
       - Usable: n2
@@ -61,7 +61,7 @@
 
 "The cluster remembers which services leave a member without the clients' network":
   fires:
-    given: [{Stranded: [site, web, n1]}, {Refuge: [site, n1, n2]}]
+    given: [{StrandedService: [site, web, n1]}, {Refuge: [site, n1, n2]}]
     concludes: [{ConditionHolds: ["#evacuating-n1", web]}]
   silent:
     - without: Refuge
@@ -125,7 +125,7 @@
     concludes: [{AvoidsNode: [web, n1, "the loss of the clients' network"]}]
   silent:
     - without: ClientNetworkWorks
-    - with: {Stranded: [web, web, n1]}
+    - with: {StrandedService: [web, web, n1]}
     - with: {Active: [web, n1, STARTED]}
     - with: {Signer: {resource: web, outermost: web}}
     - with:

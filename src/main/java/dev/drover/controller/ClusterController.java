@@ -23,6 +23,7 @@ import dev.drover.model.SessionState;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.Action;
+import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.ExecutionPolicy;
@@ -217,6 +218,12 @@ public final class ClusterController implements ControlledCluster {
   /** Returns the execution policy of the latest transition; empty before the first one. */
   public Optional<ExecutionPolicy> executionPolicy() {
     return Optional.ofNullable(latestTransition).map(ActiveTransition::executionPolicy);
+  }
+
+  /** Returns whether the latest decision leaves the whole cluster alone. */
+  public boolean isInMaintenance() {
+    return latestTransition != null
+        && latestTransition.decision().assessment().management() == ManagementMode.MAINTENANCE;
   }
 
   /**

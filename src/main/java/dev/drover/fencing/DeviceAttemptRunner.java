@@ -267,8 +267,7 @@ final class DeviceAttemptRunner {
     }
     return gate.admit(level)
         .applyToEither(
-            cancellation.thenApply(
-                cancelled -> LevelGate.Admission.refused("the request was cancelled")),
+            lateCancellation(),
             answer -> {
               if (answer.refusal() != null) {
                 return Optional.of(answer.refusal());
@@ -277,6 +276,13 @@ final class DeviceAttemptRunner {
               isDelayShortened = answer.isEarly();
               return findObstacle(null);
             });
+  }
+
+  /** A request that has called no device yet is ended by whoever cancels it. */
+  private synchronized CompletableFuture<LevelGate.Admission> lateCancellation() {
+    return hasStarted
+        ? cancellation.thenApply(late -> LevelGate.Admission.refused("the request was cancelled"))
+        : new CompletableFuture<>();
   }
 
   private CompletableFuture<Void> deadline() {

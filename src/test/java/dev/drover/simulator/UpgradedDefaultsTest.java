@@ -7,6 +7,7 @@ import dev.drover.levels.TestLevel;
 import dev.drover.loading.DefaultScheduler;
 import dev.drover.model.config.FileDefaults;
 import dev.drover.model.plan.Action;
+import dev.drover.model.status.ClientNetworkReport;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.EarlierFailures;
 import dev.drover.model.task.Task;
@@ -74,6 +75,11 @@ class UpgradedDefaultsTest {
     /** Returns all that disturbs a service or node while some minutes pass. */
     List<String> idle() {
       return run(passing(Duration.ofMinutes(3)));
+    }
+
+    boolean hasMemberWithoutClients() {
+      return last.views().stream()
+          .anyMatch(view -> !ClientNetworkReport.lossesIn(view.state().status()).isEmpty());
     }
 
     List<String> runStep(int number) {
@@ -203,11 +209,14 @@ class UpgradedDefaultsTest {
         .map(run -> DynamicTest.dynamicTest(run.name(), () -> assertUndisturbed(run.scenario())));
   }
 
-  /** A cluster that is quiet without the upgrade must be so with it. */
+  /**
+   * A cluster that is quiet without the upgrade must be so with it. Only a member that no client
+   * reaches hands its services over, as it would at any other time.
+   */
   private static void assertUndisturbed(Scenario scenario) {
     int steps = scenario.steps().size();
-    List<String> without = new Run(scenario, steps).idle();
-    if (without.isEmpty()) {
+    Run without = new Run(scenario, steps);
+    if (without.idle().isEmpty() && !without.hasMemberWithoutClients()) {
       assertThat(new Run(scenario, steps).upgrade().idle()).isEmpty();
     }
   }

@@ -9,12 +9,9 @@ import dev.drover.daemon.membership.NodeTimeout;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.fencing.slots.MeasuredTimes;
 import dev.drover.fencing.slots.SlotPlan;
-import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.status.NodeState;
 import dev.drover.protocol.Capability;
-import dev.drover.scheduler.conditions.ConditionContext;
-import dev.drover.scheduler.conditions.SettingResolver;
 import dev.drover.state.StatusDraft;
 import java.time.Duration;
 import java.util.List;
@@ -99,12 +96,7 @@ public final class SlotAgreement {
 
   /** Release 0.7.0 is installed again during a maintenance, in which nobody is fenced anyway. */
   private boolean needsTurns(ActiveLeader leader, List<String> members, SlotPlan latest) {
-    String maintenance =
-        SettingResolver.resolve(
-                leader.state().configuration().options(),
-                ConditionContext.atTime(context.clock().instant()))
-            .getOrDefault("maintenance-mode", "false");
-    return ValueParser.isTrue(maintenance)
+    return leader.clusterController().isInMaintenance()
         || members.stream().anyMatch(member -> lacksSlots(member, latest));
   }
 

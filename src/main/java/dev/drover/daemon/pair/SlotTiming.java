@@ -62,8 +62,9 @@ final class SlotTiming implements FencingTiming, SlotGate.Surroundings {
       FencingAssignment planned, ClusterState state, FencingService.ResultListener ended) {
     SlotGate opened = gate == null ? openGate(planned, state) : gate;
     sources.fencingService().startFencingInSlots(planned, state, context.node(), opened, ended);
-    return Duration.ofMillis(
-        plan.favours(context.node()) ? 0 : Math.max(1, firstSlotMs - timeMs()));
+    // A favoured member that misses its slot outlasts that of its partner.
+    long untilMs = plan.favours(context.node()) ? plan.first().lengthMs() : firstSlotMs;
+    return Duration.ofMillis(Math.max(1, untilMs - timeMs()));
   }
 
   private SlotGate openGate(FencingAssignment planned, ClusterState state) {

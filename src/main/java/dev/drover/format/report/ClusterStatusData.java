@@ -7,6 +7,7 @@ import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.status.CheckState;
 import dev.drover.model.status.FailCount;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.PairTakeover;
 import dev.drover.model.status.ReportedClusterStatus;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import dev.drover.format.report.ClusterStatusData.FailCountEntry;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.status.ClusterReadiness;
+import dev.drover.model.status.PairTakeover;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -66,7 +67,7 @@ public final class ClusterStatusJson {
     json.endObject();
     PairTakeover pair = data.pair();
     if (pair != null) {
-      pair.writeTo(json);
+      PairTakeoverReport.write(json, pair);
     }
     writeTime("updated", data.updated());
     writeTime("changed", data.changed());

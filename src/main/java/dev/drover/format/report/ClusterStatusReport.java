@@ -7,6 +7,7 @@ import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.PairTakeover;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -77,7 +78,7 @@ public final class ClusterStatusReport {
     report.writeList(
         "Health Checks", CheckStateReport.lines(data.checks(), details.contains(Detail.CHECKS)));
     PairTakeover pair = data.pair();
-    report.writeList("Takeover", pair == null ? List.of() : pair.lines());
+    report.writeList("Takeover", pair == null ? List.of() : PairTakeoverReport.lines(pair));
     report.writeList("Left Running", LeftRunningReport.lines(data.assessment()));
     if (details.contains(Detail.FAILURES)) {
       report.writeFailCounts();

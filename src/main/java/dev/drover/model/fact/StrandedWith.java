@@ -4,7 +4,7 @@ import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * Two {@link Stranded} services can move only together. Each is also stranded with itself.
+ * Two {@link StrandedService} services can move only together. Each is also stranded with itself.
  *
  * @param service the id of one outermost resource
  * @param other the id of the other one

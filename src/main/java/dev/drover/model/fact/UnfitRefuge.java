@@ -4,7 +4,7 @@ import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A {@link Stranded} service cannot move to a member now.
+ * A {@link StrandedService} service cannot move to a member now.
  *
  * @param service the id of the outermost resource
  * @param node the member's id

@@ -138,7 +138,7 @@ public final class SimulatedDevices implements FenceAgent, TaskTimer {
             .anyMatch(each -> each.id().equals(device));
     Map<String, String> flags = Map.of("automatic", Boolean.toString(isolates));
     List<Action> actions =
-        Stream.of("on", "off", "reboot", "status", "monitor")
+        Stream.of("on", "off", "reboot", "status", FenceAgentAction.MONITOR.apiName())
             .map(name -> new Action(name, flags))
             .toList();
     return new AgentMetadata("", "", "", List.of(), actions);

@@ -105,7 +105,11 @@ class AgentToolRequestsTest {
     Duration time = Duration.ofSeconds(150);
     assertFalse(isFaultKnownAfter(time, PAIR));
     assertTrue(isFaultKnownAfter(time, PAIR + "    operations: {monitor: 10s}\n"));
-    assertTrue(isFaultKnownAfter(time, PAIR, Setup.Feature.NETWORK_CHECK));
+    // Without this service, n2 would be favoured once web has moved there.
+    String anchored =
+        PAIR.replace("constraints:", "constraints:\n  - {locate: anchor, on: n2, score: -INFINITY}")
+            + "  - {primitive: anchor, agent: \"ocf:test:anchor\", options: {priority: 100}}\n";
+    assertTrue(isFaultKnownAfter(time, anchored, Setup.Feature.NETWORK_CHECK));
   }
 
   @Test

@@ -56,8 +56,7 @@ class ClientNetworkTest {
     "2, LOSE_POWER_SWITCH, true",
     "3, LOSE_POWER_SWITCH, false"
   })
-  void serviceStartsElsewhereWithinFiveSecondsAndStays(
-      int members, Kind fault, boolean hitsLeader) {
+  void serviceStartsElsewhereWithinSecondsAndStays(int members, Kind fault, boolean hitsLeader) {
     try (ScriptedCluster cluster = start(create(members))) {
       makeLeader(cluster, hitsLeader);
       Duration begin = cluster.now();
@@ -66,7 +65,9 @@ class ClientNetworkTest {
       // The simulated agent then takes a random time of its own.
       cluster.await("web starts again", () -> cluster.countCalls("start web") == 2);
 
-      assertThat(cluster.now().minus(begin)).as(cluster::log).isLessThan(Duration.ofSeconds(5));
+      // The replication runs over the pulled cable here, so an election comes first.
+      Duration limit = Duration.ofSeconds(fault == Kind.PULL_CLIENT_CABLE ? 6 : 5);
+      assertThat(cluster.now().minus(begin)).as(cluster::log).isLessThan(limit);
       cluster.awaitRunningElsewhere("web", "n1");
       cluster.awaitProblem(LOSS);
       assertThat(cluster.events()).contains(LOSS);

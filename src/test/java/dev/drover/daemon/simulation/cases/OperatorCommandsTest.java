@@ -232,7 +232,7 @@ class OperatorCommandsTest {
       cluster.breakFencing();
       cluster.cutPower("n1");
       cluster.awaitStatus(
-          "n1 could not be fenced (`power`: reboot skipped: the device failed a query");
+          "n1 could not be fenced (`power`: off skipped: the device failed a query");
 
       String status = cluster.status();
       assertTrue(status.contains("Leader: none"), status);

@@ -50,6 +50,7 @@ class RecordedDecisionsTest {
         ScriptedCluster.started(2, Setup.Feature.RECORDINGS, Setup.Feature.PROMOTABLE)) {
       Runnable repair = cluster.breakFencing();
       cluster.cutPower("n1");
+      cluster.awaitLog("fencing n1 failed", 3);
       cluster.awaitLog("fencing n1 failed", 5);
       repair.run();
       cluster.awaitRunning("web", "n2");

@@ -52,14 +52,15 @@ class SlowRestartTest {
     }
   }
 
+  /** The member of a pair then waits for its next slot. */
   @ParameterizedTest
-  @ValueSource(strings = {"n2", "w1"})
-  void repeatedRestartsShareTheirTime(String node) {
+  @CsvSource({"n2, 45", "w1, 38"})
+  void repeatedRestartsShareTheirTime(String node, long latest) {
     try (ScriptedCluster cluster = withWorker(2)) {
       restart(cluster, node, 15);
       beginRestart(cluster, node, 40);
 
-      assertThat(timeUntilOff(cluster, node).toSeconds()).isBetween(23L, 38L);
+      assertThat(timeUntilOff(cluster, node).toSeconds()).isBetween(23L, latest);
     }
   }
 

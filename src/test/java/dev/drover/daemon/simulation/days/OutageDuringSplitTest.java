@@ -61,7 +61,8 @@ class OutageDuringSplitTest {
       cluster.time.runUntil(
           () -> !cluster.powerSwitch.fencedNodes.isEmpty(), Duration.ofMinutes(2));
       cluster.time.runFor(AFTERMATH);
-      return cluster.powerSwitch.fencedNodes;
+      // A call that was killed at the end of its slot is repeated.
+      return cluster.powerSwitch.fencedNodes.stream().distinct().toList();
     }
   }
 }

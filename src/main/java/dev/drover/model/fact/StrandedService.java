@@ -11,4 +11,4 @@ import dev.drover.model.contract.Stage;
  * @param node the member's id
  */
 @InternalFact(from = Stage.SCORE)
-public record Stranded(String service, String resource, String node) {}
+public record StrandedService(String service, String resource, String node) {}

@@ -1,0 +1,44 @@
+package dev.drover.format.report;
+
+import dev.drover.model.DurationFormat;
+import dev.drover.model.status.PairTakeover;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes who survives a split of a pair, and how to shorten the wait of the other member. */
+final class PairTakeoverReport {
+  private PairTakeoverReport() {}
+
+  /** Returns the items of the status. */
+  static List<String> lines(PairTakeover pair) {
+    List<String> lines = new ArrayList<>();
+    Duration rounded = pair.slot().plusMillis(500).truncatedTo(ChronoUnit.SECONDS);
+    lines.add(
+        "%s survives a split. If it loses its network, %s waits %s before it fences."
+            .formatted(pair.favoured(), pair.other(), DurationFormat.format(rounded)));
+    if (pair.stated().compareTo(pair.slot()) >= 0) {
+      lines.add(
+          "The configuration states a fencing delay of %s, which a pair does not need."
+              .formatted(DurationFormat.format(pair.stated())));
+    } else if (!pair.unmeasured().isEmpty()) {
+      lines.add(
+          "The wait follows the devices' times once each member has been fenced. That reboots it, so put it into standby first:");
+      lines.add(
+          "drover node standby %s --wait && drover stonith fence %1$s && drover node unstandby %1$s"
+              .formatted(
+                  pair.unmeasured().contains(pair.other()) ? pair.other() : pair.favoured()));
+    }
+    return lines;
+  }
+
+  static void write(JsonObjectWriter json, PairTakeover pair) throws IOException {
+    json.startObject("pair");
+    json.writeText("favoured", pair.favoured());
+    json.writeNumber("waitMs", pair.slot().toMillis());
+    json.writeTexts("unmeasured", pair.unmeasured());
+    json.endObject();
+  }
+}
