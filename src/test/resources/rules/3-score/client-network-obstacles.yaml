@@ -1,10 +1,3 @@
-"A stranded service stays while a part of it is unmanaged":
-  fires:
-    given: [{StrandedService: [site, web, n1]}, {Unmanaged: [web, web, false]}, {ClientNetworkWorks: [n2, n1, true]}]
-    concludes: [{UnfitRefuge: [site, n2]}]
-  silent:
-    - changed: {Unmanaged: [db, db, false]}
-
 "A stranded service does not move to a member on which its examination has failed":
   fires:
     given:

@@ -14,3 +14,10 @@
   silent:
     - changed: {Active: {resource: other}}
     - changed: {Resource: {kind: GROUP}}
+
+"A stranded service stays while a part of it is unmanaged":
+  fires:
+    given: [{StrandedService: [site, web, n1]}, {Unmanaged: [web, web, false]}, {ClientNetworkWorks: [n2, n1, true]}]
+    concludes: [{UnfitRefuge: [site, n2]}]
+  silent:
+    - changed: {Unmanaged: [db, db, false]}

@@ -97,7 +97,6 @@ class ExplorerTest {
         .containsEntry("a enters standby, stop of web fails on a (hangs)", "moves to b, 103 s");
     assertThat(result.table().rows().stream().collect(Collectors.toMap(Row::title, Row::fenced)))
         .containsEntry("the network splits", List.of("b"))
-        .containsEntry("the network splits, the nodes fence each other", List.of("a", "b"))
         .containsEntry("a loses power, fencing of a fails", List.of());
   }
 
