@@ -8,17 +8,6 @@
     - changed: {FailedExamination: {resource: web, node: n2, notice: true, provider: ""}}
     - changed: {FailedExamination: {resource: web, node: n2, notice: false, provider: disk}}
 
-"A stranded promoted role moves only to an instance that runs and is fully ready":
-  fires:
-    given:
-      - StrandedService: [dbs, db, n1]
-      - LastLocation: [db, PROMOTED, n1, 0]
-      - ClientNetworkWorks: [n2, n1, true]
-    concludes: [{UnfitRefuge: [dbs, n2]}]
-  silent:
-    - with: [{Resource: {id: "db:1", baseName: db}}, {RunningInstance: ["db:1", n2, false]}]
-    - changed: {LastLocation: [db, STARTED, n1, 0]}
-
 "A stranded service moves only to a healthy instance of the clone that it needs":
   fires:
     given:

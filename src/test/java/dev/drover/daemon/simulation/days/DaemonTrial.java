@@ -114,6 +114,10 @@ final class DaemonTrial implements AutoCloseable {
         Set.of(Fault.Kind.CHECK_FAILURE, Fault.Kind.SLOW_PROGRESS).contains(faults.get(0).kind());
     cluster.time.runFor(
         downtime.plus(REACTION_TIME).plus(failsCheck ? timeForChecks() : Duration.ZERO));
+    if (cluster.setup.isPair() && faults.get(0).kind() == Fault.Kind.DAEMON_LOSS) {
+      // A dead daemon is given up after the first slots have passed.
+      cluster.time.runFor(REACTION_TIME);
+    }
     assertTrue(cluster.time.runUntil(this::isQuiet, LIMIT), "the daemons do not come to rest");
     Map<String, Set<String>> servingNodes = new TreeMap<>();
     services.forEach(

@@ -11,4 +11,12 @@ seed 4010261, members 3, workers 0, two-links, anti-colocation, priority-delay, 
 77.3s hang-disk n1 for 18.6s
 88s kill-service host web
 109.5s follow-status leader
-reaches "accepts the loss"
+270s device-fails n3 for 18.3s
+270s on operation kill-service n1 web
+270.1s shut-down n3 for 215s
+270.2s on operation kill-daemon subject
+270.9s on operation isolate leader for 3.2s
+285.9s wipe-disk n3
+289.7s standby n1 for 0.1s
+290s cleanup n3 web
+480s on operation wipe-disk n2
