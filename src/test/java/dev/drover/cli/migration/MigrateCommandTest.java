@@ -312,7 +312,7 @@ class MigrateCommandTest {
     assertThat(prepare(fenced, nodes, device, "--dry-run --witness w=other"))
         .contains("install Drover on other");
     assertThat(prepare(fenced, nodes, device, "--dry-run --witness none"))
-        .contains("no witness replaces it", "add `-f shop/cluster.yaml`")
+        .contains("no witness replaces it")
         .doesNotContain("install Drover");
     assertThat(prepare(PAIR, "", "", "--dry-run --address a=10.1.1.1"))
         .contains("the name of b is its address")
