@@ -2,6 +2,7 @@ package dev.drover.daemon;
 
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.ConfigurationTextReader.CachedConfigurationReader;
+import dev.drover.controller.PairSlots;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.daemon.alerts.AlertSender;
 import dev.drover.daemon.command.CommandDependencies;
@@ -197,7 +198,7 @@ final class MemberParts {
             sender);
 
     NetworkCheck networkCheck =
-        new NetworkCheck(context, environment.hostProbe(), FencingService.RECONNECT_TIME);
+        new NetworkCheck(context, environment.hostProbe(), PairSlots.RECONNECT_TIME);
     partnerContact = new LastMutualContact(context, environment.runtimeFolder());
     TwoMemberFailover failover =
         new TwoMemberFailover(

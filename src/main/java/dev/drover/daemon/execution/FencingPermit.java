@@ -1,5 +1,6 @@
 package dev.drover.daemon.execution;
 
+import dev.drover.controller.PairSlots;
 import dev.drover.daemon.core.PauseDetector;
 import dev.drover.fencing.CallPermit;
 import dev.drover.fencing.LevelGate;
@@ -71,7 +72,7 @@ final class FencingPermit {
 
       @Override
       public Duration reconnectTime() {
-        return position == FencerPosition.CONNECTED ? Duration.ZERO : FencingService.RECONNECT_TIME;
+        return position == FencerPosition.CONNECTED ? Duration.ZERO : PairSlots.RECONNECT_TIME;
       }
 
       @Override

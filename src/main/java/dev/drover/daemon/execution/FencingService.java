@@ -1,6 +1,5 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.controller.PairSlots;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
@@ -66,9 +65,6 @@ public final class FencingService implements AutoCloseable {
      */
     void fencingFinished(FencingResult.Certainty certainty, String reason);
   }
-
-  /** The time in which two members connect again after their network has returned. */
-  public static final Duration RECONNECT_TIME = PairSlots.RECONNECT_TIME;
 
   private static final int MAX_HISTORY = 200;
 

@@ -1,9 +1,9 @@
 package dev.drover.daemon.pair;
 
+import dev.drover.controller.PairSlots;
 import dev.drover.controller.pair.PairEffect;
 import dev.drover.controller.pair.PairEvent;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.membership.NetworkCheck;
 import dev.drover.daemon.noquorum.PausableLeadership;
@@ -49,7 +49,7 @@ record FailoverEffects(
       loneStarter.restartAndWait(restart.reason());
     } else if (effect instanceof PairEffect.AwaitReconnection wait) {
       PairEvent overdue = new PairEvent.ReconnectionOverdue(wait.member());
-      context.loop().schedule(FencingService.RECONNECT_TIME, () -> events.accept(overdue));
+      context.loop().schedule(PairSlots.RECONNECT_TIME, () -> events.accept(overdue));
     } else if (effect instanceof PairEffect.ReportAbsent absent) {
       onAbsentMember.accept(
           new PeerIdentity(context.site().cluster(), PeerRole.MEMBER, absent.member()));

@@ -1,12 +1,12 @@
 package dev.drover.daemon.pair;
 
+import dev.drover.controller.PairSlots;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.controller.pair.Departure;
 import dev.drover.controller.pair.PairEvent;
 import dev.drover.controller.pair.PairFacts;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
-import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.StartupLogSelection;
@@ -57,7 +57,7 @@ final class FailoverFacts {
         leadership.leader(),
         nodeWorker.isShutdownRequested(),
         context.site().networkCheckAddresses().stream().map(Object::toString).toList(),
-        FencingService.RECONNECT_TIME);
+        PairSlots.RECONNECT_TIME);
   }
 
   /** Returns the other voter, if there are two and no third one comes or goes; otherwise null. */

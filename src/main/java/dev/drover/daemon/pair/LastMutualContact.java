@@ -3,13 +3,11 @@ package dev.drover.daemon.pair;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.membership.LastContactFile;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +26,9 @@ public final class LastMutualContact {
   public LastMutualContact(NodeContext context, Path runtimeFolder) {
     this.context = context;
     Machine machine = context.machine();
-    String dataFolder = context.site().dataFolder().toAbsolutePath().normalize().toString();
-    UUID node = UUID.nameUUIDFromBytes(dataFolder.getBytes(StandardCharsets.UTF_8));
     this.file =
         new LastContactFile(
-            runtimeFolder.resolve("partner-" + node),
+            RuntimeFiles.of("partner", runtimeFolder, context.site().dataFolder()),
             machine.bootId(),
             machine::uptime,
             Runnable::run,

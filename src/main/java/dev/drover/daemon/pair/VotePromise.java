@@ -5,11 +5,9 @@ import dev.drover.protocol.ClusterMessage.VoteMessage;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.raft.log.LogIdentity;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +28,7 @@ public final class VotePromise {
    * Reads the file of a node, in a directory that survives the daemon but not the machine's boot.
    */
   public VotePromise(Path runtimeFolder, Path dataFolder, DaemonLogger logger) {
-    byte[] node =
-        dataFolder.toAbsolutePath().normalize().toString().getBytes(StandardCharsets.UTF_8);
-    this.file = runtimeFolder.resolve("vote-" + UUID.nameUUIDFromBytes(node));
+    this.file = RuntimeFiles.of("vote", runtimeFolder, dataFolder);
     try {
       grant =
           Files.exists(file)

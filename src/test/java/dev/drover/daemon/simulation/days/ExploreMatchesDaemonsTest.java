@@ -127,10 +127,6 @@ class ExploreMatchesDaemonsTest {
   }
 
   private static boolean waitsForOperator(GivenFile shipped, String fault) {
-    // A file for three nodes has no delay that would decide the race once it is cut to a pair.
-    if (fault.endsWith("the nodes fence each other")) {
-      return shipped.nodeNames().size() > 2;
-    }
     return fault.contains(", start of ") && shipped.text().contains("x-drover-retry-after: 0");
   }
 
