@@ -369,6 +369,7 @@ final class MemberParts {
             environment.networkInterfaces(),
             environment.hostProbe(),
             () -> nodeWorker.executor().daemonStartId(),
+            nodeWorker::startedResources,
             commandRouter::toolRequestReceived);
   }
 

@@ -1,5 +1,6 @@
 package dev.drover.daemon.network;
 
+import java.util.Set;
 import dev.drover.daemon.command.agents.AgentToolForwarder.LeaderClient;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -25,6 +26,7 @@ public final class ClientNetworkReporter {
   private final ReplicatedState replicatedState;
   private final ClientNetworkSensor sensor;
   private final Supplier<String> daemonStartId;
+  private final Supplier<Set<String>> startedResources;
   private final LeaderClient leader;
   private String latest = "";
   private String accepted = "";
@@ -38,12 +40,14 @@ public final class ClientNetworkReporter {
       NetworkInterfaces interfaces,
       HostProbe hostProbe,
       Supplier<String> daemonStartId,
+      Supplier<Set<String>> startedResources,
       LeaderClient leader) {
     this.context = context;
     this.replicatedState = replicatedState;
     this.sensor =
         new ClientNetworkSensor(interfaces, hostProbe, context.site().networkCheckAddresses());
     this.daemonStartId = daemonStartId;
+    this.startedResources = startedResources;
     this.leader = leader;
   }
 
@@ -58,7 +62,7 @@ public final class ClientNetworkReporter {
     Map<String, Loss> others = ClientNetworkReport.lossesIn(state.status());
     others.remove(context.node());
     ClientNetworkReport report =
-        sensor.check(state.configuration(), others.values(), daemonStartId.get(), now);
+        sensor.check(state.configuration(), startedResources.get(), others.values(), daemonStartId.get(), now);
     ClientNetworkReport.describeChange("this member", latest, report.text())
         .ifPresent(context.logger()::log);
     latest = report.text();

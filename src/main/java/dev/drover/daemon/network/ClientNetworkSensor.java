@@ -1,5 +1,6 @@
 package dev.drover.daemon.network;
 
+import java.util.Set;
 import dev.drover.controller.ClientNetworkHistory;
 import dev.drover.daemon.membership.HostProbe;
 import dev.drover.daemon.network.NetworkInterfaces.Carrier;
@@ -45,16 +46,18 @@ final class ClientNetworkSensor {
   /**
    * Checks the network, and returns the report. Called at each {@link #INTERVAL}.
    *
+   * @param started the resources that run on this member
    * @param others the losses that other members report
    */
   ClientNetworkReport check(
-      Configuration configuration, Collection<Loss> others, String daemonStartId, Instant now) {
-    Map<String, Carrier> carriers = serviceInterfaces.check(configuration);
+      Configuration configuration, Set<String> started, Collection<Loss> others, String daemonStartId, Instant now) {
+    Map<String, Carrier> carriers = serviceInterfaces.check(configuration, started);
     reachAddresses.forEach(ReachAddress::check);
     Optional<String> fault = findFault(carriers);
     if (fault.isPresent()) {
       countFailure(fault.get(), daemonStartId + "/" + checks, now);
-    } else if (carriers.isEmpty() && provenAddresses().isEmpty()) {
+    } else if (carriers.containsValue(Carrier.MISSING)
+        || (carriers.isEmpty() && provenAddresses().isEmpty())) {
       failures = 0;
       history.isUnknown();
     } else {
@@ -72,6 +75,7 @@ final class ClientNetworkSensor {
     List<ReachAddress> proven = provenAddresses();
     return carriers.keySet().stream()
         .filter(name -> carriers.get(name) == Carrier.MISSING)
+        .filter(serviceInterfaces::hasBeenUsed)
         .findFirst()
         .or(
             () ->

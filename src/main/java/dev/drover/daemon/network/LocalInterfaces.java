@@ -35,16 +35,17 @@ public final class LocalInterfaces implements NetworkInterfaces {
   }
 
   @Override
-  public CompletableFuture<Optional<String>> findInterfaceTo(String host) {
+  public CompletableFuture<Optional<Exit>> findInterfaceTo(String host) {
     return CompletableFuture.supplyAsync(() -> findRoute(host), lookups);
   }
 
   /** Connecting a datagram socket only chooses its source address. No packet is sent. */
-  private static Optional<String> findRoute(String host) {
+  private static Optional<Exit> findRoute(String host) {
     try (DatagramSocket socket = new DatagramSocket()) {
       socket.connect(InetAddress.getByName(host), ANY_PORT);
-      return Optional.ofNullable(NetworkInterface.getByInetAddress(socket.getLocalAddress()))
-          .map(NetworkInterface::getName);
+      InetAddress source = socket.getLocalAddress();
+      return Optional.ofNullable(NetworkInterface.getByInetAddress(source))
+          .map(found -> new Exit(found.getName(), source.getHostAddress()));
     } catch (IOException | UncheckedIOException noRoute) {
       return Optional.empty();
     }

@@ -13,8 +13,11 @@ public interface NetworkInterfaces {
     UNKNOWN
   }
 
-  /** Finds the name of the interface that has a host's address, or leads to it. Never fails. */
-  CompletableFuture<Optional<String>> findInterfaceTo(String host);
+  /** The interface by which packets leave, and the address of this machine that they come from. */
+  record Exit(String interfaceName, String sourceAddress) {}
+
+  /** Finds the interface that has a host's address, or leads to it. Never fails. */
+  CompletableFuture<Optional<Exit>> findInterfaceTo(String host);
 
   /** Returns the present state of an interface, without blocking. Called on one thread only. */
   Carrier carrierOf(String name);

@@ -1,5 +1,8 @@
 package dev.drover.daemon.network;
 
+import java.util.Set;
+import java.util.HashSet;
+import dev.drover.daemon.network.NetworkInterfaces.Exit;
 import dev.drover.daemon.network.NetworkInterfaces.Carrier;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -7,10 +10,16 @@ import java.util.concurrent.CompletableFuture;
 /** Follows the interface that leads to one address. */
 final class Route {
   private static final int CHECKS_PER_LOOKUP = 60;
+  private static final int MAX_SOURCES = 8;
+  private static final Exit NO_EXIT = new Exit("", "");
 
   private final NetworkInterfaces interfaces;
   private final String host;
-  private CompletableFuture<Optional<String>> lookup;
+
+  /** The addresses that the interface has used. An operator may move them to another one. */
+  private final Set<String> sourceAddresses = new HashSet<>();
+
+  private CompletableFuture<Optional<Exit>> lookup;
   private String interfaceName = "";
   private int checks;
 
@@ -28,16 +37,27 @@ final class Route {
   /** Returns the state of the interface, and looks for another one now and then. */
   Carrier check() {
     Carrier carrier = readCarrier();
-    // Without a carrier the route may be gone, and a lookup would find another network.
-    if (carrier == Carrier.MISSING || !lookup.isDone()) {
+    if (!lookup.isDone()) {
       return carrier;
     }
     String former = interfaceName;
-    interfaceName = lookup.join().orElse("");
+    Exit exit = lookup.join().orElse(NO_EXIT);
+    // Without a carrier the route may be gone, and a lookup would find another network.
+    if (carrier != Carrier.MISSING || sourceAddresses.contains(exit.sourceAddress())) {
+      follow(exit);
+    }
     if (++checks % CHECKS_PER_LOOKUP == 0) {
       lookup = interfaces.findInterfaceTo(host);
     }
     return interfaceName.equals(former) ? carrier : readCarrier();
+  }
+
+  private void follow(Exit exit) {
+    if (!exit.interfaceName().equals(interfaceName) || sourceAddresses.size() > MAX_SOURCES) {
+      sourceAddresses.clear();
+    }
+    interfaceName = exit.interfaceName();
+    sourceAddresses.add(exit.sourceAddress());
   }
 
   private Carrier readCarrier() {

@@ -1,5 +1,6 @@
 package dev.drover.daemon.network;
 
+import java.util.Optional;
 import dev.drover.daemon.network.NetworkInterfaces.Carrier;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
@@ -23,46 +24,74 @@ final class ServiceInterfaces {
       Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|\\p{XDigit}*:[\\p{XDigit}:.]+");
 
   private final NetworkInterfaces interfaces;
-  private final Set<String> namedInterfaces = new TreeSet<>();
+
+  /** The interface that each address resource names, or else its host. */
+  private final Map<String, String> namedInterfaces = new TreeMap<>();
+
+  private final Map<String, String> hosts = new TreeMap<>();
   private final Map<String, Route> routes = new TreeMap<>();
+  private final Set<String> usedInterfaces = new TreeSet<>();
   private Configuration configuration = Configuration.EMPTY;
 
   ServiceInterfaces(NetworkInterfaces interfaces) {
     this.interfaces = interfaces;
   }
 
-  /** Returns the state of each interface that is known, by its name. */
-  Map<String, Carrier> check(Configuration present) {
+  /**
+   * Returns the state of each interface that is known, by its name.
+   *
+   * @param started the resources that run on this member
+   */
+  Map<String, Carrier> check(Configuration present, Set<String> started) {
     if (!present.equals(configuration)) {
       readAddresses(present);
     }
     configuration = present;
     Map<String, Carrier> carriers = new TreeMap<>();
-    namedInterfaces.forEach(name -> carriers.put(name, interfaces.carrierOf(name)));
+    namedInterfaces.values().forEach(name -> carriers.put(name, interfaces.carrierOf(name)));
     for (Route route : routes.values()) {
       Carrier carrier = route.check();
       carriers.put(route.interfaceName(), carrier);
     }
     carriers.values().removeIf(carrier -> carrier == Carrier.UNKNOWN);
+    carriers.keySet().stream()
+        .filter(name -> carriers.get(name) == Carrier.PRESENT)
+        .forEach(usedInterfaces::add);
+    started.stream().map(this::interfaceOf).flatMap(Optional::stream).forEach(usedInterfaces::add);
+    usedInterfaces.retainAll(carriers.keySet());
     return carriers;
+  }
+
+  /** Whether an interface has had a carrier or a running address. Any other may be idle. */
+  boolean hasBeenUsed(String name) {
+    return usedInterfaces.contains(name);
+  }
+
+  private Optional<String> interfaceOf(String resource) {
+    return Optional.ofNullable(hosts.get(resource))
+        .map(routes::get)
+        .map(Route::interfaceName)
+        .or(() -> Optional.ofNullable(namedInterfaces.get(resource)));
   }
 
   private void readAddresses(Configuration present) {
     namedInterfaces.clear();
-    Set<String> hosts = new TreeSet<>();
+    hosts.clear();
     for (ResourceConfig address : addressesIn(present.resources()).limit(MAX_ADDRESSES).toList()) {
       Map<String, String> parameters = SettingSet.combine(address.parameters());
       String named = parameters.getOrDefault("nic", "");
       String host = parameters.getOrDefault("ip", parameters.getOrDefault("ipv6addr", ""));
       // With several sets of parameters, the name may be meant for another node.
       if (!named.isEmpty() && address.parameters().size() == 1) {
-        namedInterfaces.add(named);
+        namedInterfaces.put(address.id(), named);
       } else if (LITERAL.matcher(host).matches()) {
-        hosts.add(host);
+        hosts.put(address.id(), host);
       }
     }
-    routes.keySet().retainAll(hosts);
-    hosts.forEach(host -> routes.computeIfAbsent(host, added -> new Route(interfaces, added)));
+    routes.keySet().retainAll(hosts.values());
+    for (String host : hosts.values()) {
+      routes.computeIfAbsent(host, added -> new Route(interfaces, added));
+    }
   }
 
   private static Stream<ResourceConfig> addressesIn(List<ResourceConfig> resources) {

@@ -121,7 +121,8 @@ public record LogIdentity(long epoch, UUID id) {
    * @param hasContinued whether this log has gone on without the vote of the other member
    */
   public boolean outranksLoneStart(long other, boolean hasContinued) {
-    if (other <= epoch || !isLoneStart(other)) {
+    // Ordinary failovers count up to the same places, but a start alone leaves its former rank.
+    if (other <= epoch || !isLoneStart(other) || !followsOtherTakeover(other, epoch)) {
       return false;
     }
     boolean isOtherOutdated = other % RANK_STEP == LONE_WITHOUT_VOTE;

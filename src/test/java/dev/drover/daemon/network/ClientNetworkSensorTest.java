@@ -1,5 +1,7 @@
 package dev.drover.daemon.network;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.change.ConfigurationTextReader;
@@ -29,6 +31,9 @@ class ClientNetworkSensorTest implements NetworkInterfaces {
 
   private final Map<String, String> routes = new HashMap<>(Map.of(SERVICE, "eth0", ROUTER, "eth1"));
   private final Map<String, Carrier> carriers = new HashMap<>();
+  private final Map<String, String> sourceAddresses =
+      new HashMap<>(Map.of("eth0", "192.0.2.1", "eth1", "192.0.2.129"));
+  private final Set<String> started = new HashSet<>();
   private final Set<String> silent = new HashSet<>();
   private final List<String> probed = new ArrayList<>();
   private Configuration configuration = withAddress("parameters: {ip: 192.0.2.10}");
@@ -36,8 +41,10 @@ class ClientNetworkSensorTest implements NetworkInterfaces {
   private Instant now = Instant.EPOCH;
 
   @Override
-  public CompletableFuture<Optional<String>> findInterfaceTo(String host) {
-    return CompletableFuture.completedFuture(Optional.ofNullable(routes.get(host)));
+  public CompletableFuture<Optional<Exit>> findInterfaceTo(String host) {
+    return CompletableFuture.completedFuture(
+        Optional.ofNullable(routes.get(host))
+            .map(name -> new Exit(name, sourceAddresses.getOrDefault(name, ""))));
   }
 
   @Override
@@ -67,7 +74,7 @@ class ClientNetworkSensorTest implements NetworkInterfaces {
     String text = "";
     for (int i = 0; i < times; i++) {
       now = now.plus(ClientNetworkSensor.INTERVAL);
-      text = sensor.check(configuration, List.of(others), "daemon", now).text();
+      text = sensor.check(configuration, started, List.of(others), "daemon", now).text();
     }
     return ClientNetworkReport.parse(text);
   }
@@ -93,6 +100,32 @@ class ClientNetworkSensorTest implements NetworkInterfaces {
     routes.put(SERVICE, "eth1");
 
     assertThat(evidenceAfter(200)).contains("its interface eth0 has no carrier");
+  }
+
+  @Test
+  void lossEndsWhenTheAddressMovesToAnotherInterface() {
+    check(10);
+    carriers.put("eth0", Carrier.MISSING);
+    assertThat(evidenceAfter(10)).isPresent();
+
+    routes.put(SERVICE, "eth2");
+    sourceAddresses.put("eth2", sourceAddresses.remove("eth0"));
+
+    assertThat(evidenceAfter(61)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ", nic: eth0"})
+  void interfaceThatNeverHadACarrierCountsOnlyUnderARunningAddress(String nic) {
+    configuration = withAddress("parameters: {ip: 192.0.2.10%s}".formatted(nic));
+    carriers.put("eth0", Carrier.MISSING);
+    assertThat(check(10, CABLE).text()).isEmpty();
+
+    started.add("address");
+    assertThat(evidenceAfter(10)).contains("its interface eth0 has no carrier");
+
+    started.clear();
+    assertThat(evidenceAfter(10)).contains("its interface eth0 has no carrier");
   }
 
   @Test

@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The fencing device of all machines. It acts at one time, and answers at another. */
 public final class PowerSwitch {
@@ -77,8 +77,8 @@ public final class PowerSwitch {
   /** The extra time from the effect of such a call to its result. */
   public Duration resultDelay = Duration.ZERO;
 
-  /** The further time that each command takes, by the agent's action. */
-  public Function<String, Duration> commandTime = action -> Duration.ZERO;
+  /** The further time that each command takes to arrive, and an accepted one to take effect. */
+  public Supplier<Duration> commandTime = () -> Duration.ZERO;
 
   /** Whether the agent lacks the action {@code status}. Set it before the first configuration. */
   public boolean lacksStatus;
@@ -168,7 +168,7 @@ public final class PowerSwitch {
             delays
                 .between(100, 1_500)
                 .plus(isFencing ? actionDelay : Duration.ZERO)
-                .plus(slowness(call)),
+                .plus(slowness()),
             this::actAtOnce);
       }
       return result;
@@ -212,7 +212,7 @@ public final class PowerSwitch {
     private void send(Runnable whenCarriedOut) {
       long deadline = time.millis() + RETRY_MILLIS;
       time.after(
-          delays.between(50, 400).plus(slowness(call)), () -> send(whenCarriedOut, deadline));
+          delays.between(50, 400).plus(slowness()), () -> send(whenCarriedOut, deadline));
     }
 
     private void send(Runnable whenCarriedOut, long deadline) {
@@ -240,8 +240,9 @@ public final class PowerSwitch {
       }
       send(
           () -> {
-            time.after(latency(), this::cutPower);
-            time.after(POWER_WAIT, () -> send(this::continueAfterPowerWait));
+            Duration effectTime = commandTime.get();
+            time.after(latency().plus(effectTime), this::cutPower);
+            time.after(POWER_WAIT.plus(effectTime), () -> send(this::continueAfterPowerWait));
           });
     }
 
@@ -307,8 +308,8 @@ public final class PowerSwitch {
     return lacksDelay ? Duration.ZERO : LATENCY;
   }
 
-  private Duration slowness(FenceAgentCall call) {
+  private Duration slowness() {
     Duration ofFaults = slowdowns.stream().max(Duration::compareTo).orElse(Duration.ZERO);
-    return ofFaults.plus(commandTime.apply(call.actionName()));
+    return ofFaults.plus(commandTime.get());
   }
 }

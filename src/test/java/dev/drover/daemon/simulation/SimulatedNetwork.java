@@ -147,8 +147,8 @@ public final class SimulatedNetwork {
   NetworkInterfaces interfacesOf(String machine) {
     return new NetworkInterfaces() {
       @Override
-      public CompletableFuture<Optional<String>> findInterfaceTo(String host) {
-        return CompletableFuture.completedFuture(Optional.of("eth0"));
+      public CompletableFuture<Optional<Exit>> findInterfaceTo(String host) {
+        return CompletableFuture.completedFuture(Optional.of(new Exit("eth0", machine)));
       }
 
       @Override

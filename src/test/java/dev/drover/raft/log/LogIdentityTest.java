@@ -98,6 +98,18 @@ class LogIdentityTest {
   }
 
   @Test
+  void memberThatAFailoverLeftBehindNeverOutranksTheSurvivor() {
+    LogIdentity log = LogIdentity.initial("ring").afterTakeoverWithoutFencing("a", "b", true);
+
+    for (int failovers = 1; failovers < 100; failovers++) {
+      LogIdentity survivor = log.afterFailover("a");
+      assertFalse(log.outranksLoneStart(survivor.epoch(), true), "failover " + failovers);
+      assertTrue(log.outranksLoneStart(log.afterLoneStart("b", "a", false).epoch(), true));
+      log = survivor;
+    }
+  }
+
+  @Test
   void laterAcceptedLossWinsAgainstTwoEarlierOnes() {
     LogIdentity shared = LogIdentity.initial("ring");
     Instant start = Instant.parse("2026-05-04T10:00:00Z");

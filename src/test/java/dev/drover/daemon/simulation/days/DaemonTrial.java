@@ -311,6 +311,9 @@ final class DaemonTrial implements AutoCloseable {
       adoptTimingOfSpare(dies);
       begin(Step.Kind.KILL_INSTANCE, dies.node(), dies.resource());
     } else if (event instanceof AgentEvent.OperationFails fails) {
+      if (file.signer().isPresent() && fails.operation().equals("promote")) {
+        adoptTimeOfFailedSignersStop(cluster.machine(fails.node()));
+      }
       cluster
           .machine(fails.node())
           .services
@@ -363,11 +366,15 @@ final class DaemonTrial implements AutoCloseable {
     if (file.signer().isEmpty() || stateOf(host, dies.resource()) != State.PROMOTED) {
       return;
     }
-    // This includes the time of the demotion, for which a dead unit gets no call.
-    setCallTime(host, "stop", CALL_TIME.multipliedBy(2));
+    adoptTimeOfFailedSignersStop(host);
     SimulatedMachine spare = nodes.stream().filter(node -> node != host).findFirst().orElseThrow();
     runAtNextCheck(spare, dies.resource(), () -> {});
     cluster.time.runFor(file.signer().orElseThrow().check().interval().dividedBy(2));
+  }
+
+  /** This includes the time of the demotion, for which a failed signer gets no call. */
+  private void adoptTimeOfFailedSignersStop(SimulatedMachine host) {
+    setCallTime(host, "stop", CALL_TIME.multipliedBy(2));
   }
 
   private void runAtNextCheck(SimulatedMachine node, String service, Runnable task) {
