@@ -1,5 +1,7 @@
 package dev.drover.explanation;
 
+import dev.drover.model.fact.Refuge;
+import dev.drover.model.fact.StrandedService;
 import dev.drover.explanation.reason.Answer;
 import dev.drover.explanation.reason.Answer.State;
 import dev.drover.explanation.reason.Reason;
@@ -87,7 +89,7 @@ final class ActiveResourceExplainer {
               id,
               State.RUNS,
               current,
-              context.placements.explainWithPast(primitive, next.orElseThrow()));
+              explainStay(primitive, next.orElseThrow()));
     }
     if (next.isPresent() && stop.isPresent() && awaitsHandover(primitive)) {
       // The handover delays the start, but is not the reason for the stop.
@@ -111,6 +113,19 @@ final class ActiveResourceExplainer {
       return new Answer(id, state, List.of(List.of(fenced.name()), target), reason, false);
     }
     return explainRestartOrMove(primitive, next.get());
+  }
+
+  private Reason explainStay(ResourceAssessment primitive, String node) {
+    Reason reason = context.placements.explainWithPast(primitive, node);
+    boolean isStranded =
+        context
+            .conclusions
+            .about(primitive.baseName(), StrandedService.class, StrandedService::resource)
+            .filter(fact -> context.nodeName(fact.node()).equals(node))
+            .anyMatch(fact -> context.conclusions.lacks(fact.service(), Refuge.class, Refuge::service));
+    return isStranded
+        ? new Pair(reason, Joint.ASIDE, Topic.WITHOUT_CLIENT_NETWORK.of(node))
+        : reason;
   }
 
   private boolean awaitsHandover(ResourceAssessment primitive) {

@@ -1,5 +1,6 @@
 package dev.drover.fencing;
 
+import java.util.Collections;
 import dev.drover.devices.FencingDevice;
 import dev.drover.fencing.device.PowerAnswer;
 import dev.drover.fencing.device.PowerAnswer.Kind;
@@ -25,6 +26,9 @@ final class LevelProbe {
   private static final Duration LONG_TIMEOUT = Duration.ofSeconds(60);
   private static final int FAILURES_BEFORE_LONG_TIMEOUT = 3;
 
+  /** A timeout counts as an outage and costs a slot, so it must not hit a device that is slow. */
+  private static final int TIMEOUT_PER_SLOWEST_ANSWER = 3;
+
   private final PowerStatusQueries queries;
   private final List<FencingDevice> level;
   private final String node;
@@ -32,11 +36,13 @@ final class LevelProbe {
   private volatile int monitorFailures;
   private volatile boolean hasStatusFailed;
   private volatile boolean isSeenOn;
+  private volatile Duration timeout = USUAL_TIMEOUT;
 
-  LevelProbe(PowerStatusQueries queries, List<FencingDevice> level, String node) {
+  LevelProbe(PowerStatusQueries queries, List<FencingDevice> level, String node, Duration expected) {
     this.queries = queries;
     this.level = level;
     this.node = node;
+    answeredAfter(expected);
   }
 
   /** Whether the latest query was a status, and has shown that the node has power. */
@@ -44,12 +50,19 @@ final class LevelProbe {
     return isSeenOn;
   }
 
+  /** Notes how long the devices have needed for an answer. */
+  void answeredAfter(Duration time) {
+    Duration allowed =
+        Collections.min(List.of(LONG_TIMEOUT, time.multipliedBy(TIMEOUT_PER_SLOWEST_ANSWER)));
+    timeout = Collections.max(List.of(timeout, allowed));
+  }
+
   /** The answer is {@link Kind#UNSUPPORTED} if the devices cannot be asked at all. */
   CompletableFuture<PowerAnswer> ask() {
     if (hasStatusFailed || statusFailures >= MAX_STATUS_FAILURES) {
       return askMonitor();
     }
-    return queries.askStatus(level, node).thenCompose(this::statusReceived);
+    return queries.askStatus(level, node, timeout).thenCompose(this::statusReceived);
   }
 
   private CompletableFuture<PowerAnswer> statusReceived(PowerAnswer answer) {
@@ -68,7 +81,7 @@ final class LevelProbe {
   private CompletableFuture<PowerAnswer> askMonitor() {
     boolean isPatient = monitorFailures == FAILURES_BEFORE_LONG_TIMEOUT;
     return queries
-        .askMonitor(level, isPatient ? LONG_TIMEOUT : USUAL_TIMEOUT)
+        .askMonitor(level, isPatient ? LONG_TIMEOUT : timeout)
         .thenApply(this::monitorReceived);
   }
 

@@ -123,10 +123,14 @@ public final class SlotGate implements LevelGate {
         devices ->
             new WatchedLevel(
                 SlotWait.begin(terms.timetable(), surroundings.timeMs(), terms.graceMs()),
-                new LevelProbe(queries, devices, node),
+                new LevelProbe(queries, devices, node, expectedAnswerTime()),
                 timer,
                 surroundings::timeMs,
                 this::step));
+  }
+
+  private Duration expectedAnswerTime() {
+    return Duration.ofMillis(terms.timetable().plan().first().statusMs());
   }
 
   private void keepStepping() {

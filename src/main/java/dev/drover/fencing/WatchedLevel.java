@@ -99,6 +99,7 @@ final class WatchedLevel {
       learn(new SlotEvent.QueryFailed(slotTime.getAsLong()));
     } else {
       latestAnswerMs = timer.now().minus(askedAt).toMillis();
+      probe.answeredAfter(Duration.ofMillis(latestAnswerMs));
       learn(new SlotEvent.Answered(latestAnswerMs, answer.kind() == PowerAnswer.Kind.OFF));
     }
     onAnswer.run();

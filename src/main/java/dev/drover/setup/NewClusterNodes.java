@@ -159,10 +159,25 @@ public final class NewClusterNodes {
    * these addresses answers.
    *
    * @param text {@code HOST[:PORT]}
-   * @throws IllegalArgumentException if the text is invalid
+   * @throws IllegalArgumentException if the text is invalid, or names a member of a pair
    */
   public void addNetworkCheck(String text) {
-    networkCheckAddresses.add(parseAddress(text, DEFAULT_NETWORK_CHECK_PORT, "10.0.0.1"));
+    Address address = parseAddress(text, DEFAULT_NETWORK_CHECK_PORT, "10.0.0.1");
+    if (isPairOfMachines() && isAnsweredByMember(address)) {
+      throw new IllegalArgumentException(
+          "found `%s` for `--reach`, expected another machine, such as a router: a member reaches itself even without a network"
+              .formatted(text));
+    }
+    networkCheckAddresses.add(address);
+  }
+
+  private boolean isAnsweredByMember(Address address) {
+    String host = address.host();
+    return address.isLoopback()
+        || Set.of("0.0.0.0", "::").contains(host)
+        || nodes.values().stream()
+            .filter(node -> node.role() == PeerRole.MEMBER)
+            .anyMatch(node -> node.name().equalsIgnoreCase(host) || node.hosts().contains(host));
   }
 
   private static Address parseAddress(String text, int defaultPort, String example) {

@@ -1,5 +1,6 @@
 package dev.drover.analysis.readiness;
 
+import dev.drover.simulator.forecast.LostClientNetwork;
 import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.fact.ExaminationKind;
@@ -142,7 +143,14 @@ final class DeviceResults {
         .flatMap(this::obstaclesOn)
         .filter(each -> each.subject().kind() == ExaminationKind.REACH)
         .findFirst()
-        .map(JudgedFault::toProblem);
+        .map(JudgedFault::toProblem)
+        .or(() -> findLostNetwork(lost));
+  }
+
+  private Optional<ClusterProblem> findLostNetwork(String lost) {
+    return otherMembers(lost)
+        .flatMap(member -> LostClientNetwork.findOn(member, cluster.state()).stream())
+        .findFirst();
   }
 
   private Stream<JudgedFault> obstaclesOn(String member) {

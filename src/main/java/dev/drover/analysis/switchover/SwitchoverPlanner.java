@@ -1,5 +1,6 @@
 package dev.drover.analysis.switchover;
 
+import dev.drover.simulator.forecast.LostClientNetwork;
 import dev.drover.analysis.readiness.LiveCluster;
 import dev.drover.analysis.readiness.OutagePredictor;
 import dev.drover.change.ChangeEffect;
@@ -263,7 +264,8 @@ public final class SwitchoverPlanner {
     Forecast prediction = forecast.expected();
     List<String> outages = prediction.outages().stream().map(Outage::describe).toList();
     Optional<String> obstacle =
-        findReportedObstacle(prediction)
+        findLostNetwork(target)
+            .or(() -> findReportedObstacle(prediction))
             .or(() -> findObstacle(service, target, overrides, prediction))
             .or(() -> findFailedExamination(target, prediction));
     if (obstacle.isPresent()) {
@@ -312,6 +314,11 @@ public final class SwitchoverPlanner {
             each ->
                 "%s has failed on %s since its last cleanup, and may fail there again"
                     .formatted(each.getKey(), record.target()));
+  }
+
+  private Optional<String> findLostNetwork(String target) {
+    return LostClientNetwork.findOn(target, cluster.state())
+        .map(loss -> loss.cause() + "\nhint: repair that, and run the command again");
   }
 
   private static Optional<String> findReportedObstacle(Forecast prediction) {

@@ -12,6 +12,7 @@ final class ReachOptions {
   @Option(
       names = "--reach",
       paramLabel = "HOST[:PORT]",
+      split = ",",
       description =
           "An address in the network of the services, such as that of a router. Two members without a witness need it: one fences the other only if one of these addresses answers. Repeat the option for each address.")
   private List<String> addresses = List.of();
@@ -43,7 +44,7 @@ final class ReachOptions {
         DefaultGateway.find(DefaultGateway.ROUTES)
             .filter(gateway -> !cluster.hasHost(gateway))
             .map("this machine's gateway, with `--reach %s`"::formatted)
-            .orElse("a router, with `--reach ROUTER`");
+            .orElse("that of a router");
     throw new UsageException(
         """
         found a pair without `--reach`: a member could not tell that its own network has failed, and might fence the healthy one

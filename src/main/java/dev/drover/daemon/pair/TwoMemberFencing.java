@@ -1,5 +1,6 @@
 package dev.drover.daemon.pair;
 
+import java.util.Objects;
 import static dev.drover.model.status.Claim.Evidence.RUNNING;
 
 import dev.drover.controller.ClaimEnforcer;
@@ -151,7 +152,10 @@ final class TwoMemberFencing {
     planner.adoptLastDecision(null);
     Action action = fencingAction.get();
     FencingActionDetails details = FencingActionDetails.of(action);
-    fencingReason = action.reason() == null ? "it is lost" : action.reason();
+    fencingReason =
+        RequestedFencing.id(knownState.get(), peer).isPresent()
+            ? "fencing was requested by an operator"
+            : Objects.requireNonNullElse(action.reason(), "it is lost");
     context.logger().warn("fence %s: %s".formatted(peer, fencingReason));
     // Only devices can fence here: a watchdog counts only if a majority stops renewing its lease.
     String watchdogProblem =

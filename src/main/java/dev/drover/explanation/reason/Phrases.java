@@ -111,6 +111,8 @@ final class Phrases {
       case SHUTTING_DOWN -> "%s {is|are} shutting down";
       case DISCONNECTED -> "%s {is|are} not connected";
       case UNHEALTHY -> "%s {is|are} unhealthy";
+      case WITHOUT_CLIENT_NETWORK ->
+          "%s has lost the clients' network, but no other node has kept it and is ready";
       case WAS_SHUT_DOWN -> "%s {was|were} shut down";
       case WAS_LOST -> "%s was lost";
       case WAS_PUT_INTO_STANDBY -> "%s was put into standby";

@@ -204,6 +204,7 @@ public sealed interface Reason {
     SHUTTING_DOWN,
     DISCONNECTED,
     UNHEALTHY,
+    WITHOUT_CLIENT_NETWORK,
     WAS_SHUT_DOWN,
     WAS_LOST,
     WAS_PUT_INTO_STANDBY,

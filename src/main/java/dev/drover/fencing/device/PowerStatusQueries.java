@@ -63,8 +63,14 @@ public final class PowerStatusQueries {
 
   /** Asks the power devices of a level about a node's outlets, until one is not off. */
   public CompletableFuture<PowerAnswer> askStatus(List<FencingDevice> level, String node) {
+    return askStatus(level, node, TIMEOUT);
+  }
+
+  /** Does the same, with a timeout for the devices that have no {@code pcmk_status_timeout}. */
+  public CompletableFuture<PowerAnswer> askStatus(
+      List<FencingDevice> level, String node, Duration timeout) {
     return askWhile(
-        Kind.OFF, level, (device, agent) -> askOutlets(device, node, agent, Kind.OFF, TIMEOUT));
+        Kind.OFF, level, (device, agent) -> askOutlets(device, node, agent, Kind.OFF, timeout));
   }
 
   /**

@@ -6,8 +6,24 @@ package dev.drover.fencing.slots;
  * @param ageMs since the latest query began; between two queries, it ends at their spacing
  * @param slowestMs the longest time that an answer has taken
  * @param returns how often the device has answered again after a failure, up to the limit
+ * @param pace how the answers compare with the time that a slot leaves for one
  */
-record DeviceQueries(boolean isRunning, long ageMs, long slowestMs, Result latest, int returns) {
+record DeviceQueries(boolean isRunning, long ageMs, long slowestMs, Result latest, int returns, Pace pace) {
+  /** A single slow answer may have waited for the end of an outage. */
+  enum Pace {
+    UNKNOWN,
+    SLOW_ONCE,
+    ALWAYS_SLOW,
+    PROMPT_BEFORE;
+
+    Pace after(boolean isPrompt) {
+      if (isPrompt || this == PROMPT_BEFORE) {
+        return PROMPT_BEFORE;
+      }
+      return this == UNKNOWN ? SLOW_ONCE : ALWAYS_SLOW;
+    }
+  }
+
   /** How a query has ended. */
   enum Result {
     NONE,
@@ -22,7 +38,7 @@ record DeviceQueries(boolean isRunning, long ageMs, long slowestMs, Result lates
   /** So many failures in between answers are no outages. */
   private static final int RETURNS_OF_UNSTEADY_DEVICE = 4;
 
-  static final DeviceQueries NONE = new DeviceQueries(false, SPACING_MS, 0, Result.NONE, 0);
+  static final DeviceQueries NONE = new DeviceQueries(false, SPACING_MS, 0, Result.NONE, 0, Pace.UNKNOWN);
 
   boolean isNextDue() {
     return !isRunning && ageMs >= SPACING_MS;
@@ -39,26 +55,26 @@ record DeviceQueries(boolean isRunning, long ageMs, long slowestMs, Result lates
   }
 
   DeviceQueries asked() {
-    return new DeviceQueries(true, 0, slowestMs, latest, returns);
+    return new DeviceQueries(true, 0, slowestMs, latest, returns, pace);
   }
 
   DeviceQueries after(long elapsedMs) {
     long age = isRunning ? ageMs + elapsedMs : Math.min(SPACING_MS, ageMs + elapsedMs);
-    return new DeviceQueries(isRunning, age, slowestMs, latest, returns);
+    return new DeviceQueries(isRunning, age, slowestMs, latest, returns, pace);
   }
 
-  DeviceQueries answered(Result result, long durationMs) {
+  DeviceQueries answered(Result result, long durationMs, boolean isPrompt) {
     boolean hasReturned = latest == Result.FAILURE && !isUnsteady();
     return new DeviceQueries(
-        false, ageMs, Math.max(slowestMs, durationMs), result, returns + (hasReturned ? 1 : 0));
+        false, ageMs, Math.max(slowestMs, durationMs), result, returns + (hasReturned ? 1 : 0), pace.after(isPrompt));
   }
 
   DeviceQueries failed() {
-    return new DeviceQueries(false, ageMs, slowestMs, Result.FAILURE, returns);
+    return new DeviceQueries(false, ageMs, slowestMs, Result.FAILURE, returns, pace);
   }
 
   /** Returns the state during a call, after which the power status must be read anew. */
   DeviceQueries abandoned() {
-    return new DeviceQueries(false, SPACING_MS, slowestMs, Result.NONE, returns);
+    return new DeviceQueries(false, SPACING_MS, slowestMs, Result.NONE, returns, pace);
   }
 }

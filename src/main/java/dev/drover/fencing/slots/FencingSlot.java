@@ -35,6 +35,11 @@ public record FencingSlot(long skewMs, long statusMs, long offMs) {
     return skewMs + 2 * statusMs;
   }
 
+  /** Returns the longest answer after which the slot still has room for a call of that pace. */
+  long promptAnswerMs() {
+    return lengthMs() / 4;
+  }
+
   /** Returns the offset at which the agent is killed. */
   long deadlineMs() {
     return lastCallMs() + offMs;

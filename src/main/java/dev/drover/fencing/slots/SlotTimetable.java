@@ -47,6 +47,13 @@ public record SlotTimetable(
     return plan.cycleMs() - (isFirstByName ? 2 : 1) * slot.lengthMs();
   }
 
+  /** Whether a cycle is one in which this member, and not its partner, may outlast its slot. */
+  boolean ownsCycleAt(long timeMs) {
+    boolean isFirst = plan.kind() == SlotPlan.Kind.FAVOUR ? isFavoured : isFirstByName;
+    // A device is known to be slow from the second cycle on.
+    return isFirst == (timeMs / plan.cycleMs() % 2 == 1);
+  }
+
   /** Whether a cycle has begun in some time up to an instant. */
   boolean hasCycleBegun(long timeMs, long elapsedMs) {
     return timeMs >= 0 && timeMs % plan.cycleMs() < elapsedMs;

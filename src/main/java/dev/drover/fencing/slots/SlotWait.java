@@ -1,5 +1,7 @@
 package dev.drover.fencing.slots;
 
+import dev.drover.fencing.slots.DeviceQueries.Pace;
+import dev.drover.fencing.slots.SlotReadiness.Overrun;
 import dev.drover.fencing.slots.DeviceQueries.Result;
 import dev.drover.fencing.slots.SlotTimetable.Phase;
 import java.util.Objects;
@@ -65,7 +67,7 @@ public final class SlotWait {
     return new SlotWait(
         timetable,
         Call.NONE,
-        new SlotReadiness(false, waitMs, hasGivenTurn, false),
+        new SlotReadiness(false, waitMs, hasGivenTurn, Overrun.NOT_NEEDED),
         DeviceQueries.NONE);
   }
 
@@ -95,15 +97,16 @@ public final class SlotWait {
 
   /** Whether the device would be called now, if that were wanted. */
   public boolean mayCall(long timeMs) {
-    boolean isFair = timetable.isFavoured() || readiness.hasGivenTurn();
+    boolean isFair =
+        (timetable.isFavoured() || readiness.hasGivenTurn())
+            && readiness.overrun() != Overrun.PARTNERS_CYCLE;
     return isPartnerOff()
         || (readiness.isReady() && isFair && timetable.phaseAt(timeMs) == Phase.MAY_CALL);
   }
 
   private SlotWait learn(SlotEvent event) {
     if (event instanceof SlotEvent.Answered answer) {
-      Result result = answer.isPartnerOff() ? Result.PARTNER_IS_OFF : Result.ANSWER;
-      return with(queries.answered(result, answer.durationMs())).with(readiness.answered());
+      return answered(answer);
     }
     if (event instanceof SlotEvent.QueryFailed failure) {
       return with(queries.failed()).deviceSilent(failure.timeMs());
@@ -111,11 +114,33 @@ public final class SlotWait {
     return with(Call.NONE);
   }
 
+  private SlotWait answered(SlotEvent.Answered answer) {
+    Result result = answer.isPartnerOff() ? Result.PARTNER_IS_OFF : Result.ANSWER;
+    long limitMs = timetable.plan().later().promptAnswerMs();
+    boolean isPrompt = answer.durationMs() <= limitMs;
+    // The partner's first slot had to hold a query too, and this member's need not.
+    boolean keepsTurn = isPrompt || queries.slowestMs() > limitMs;
+    return with(queries.answered(result, answer.durationMs(), isPrompt))
+        .with(keepsTurn ? readiness.answered() : readiness.answered().withoutTurn());
+  }
+
   private SlotWait observe(SlotEvent.Tick tick) {
-    SlotWait observed = noteSilence(tick);
-    boolean givesTurn =
-        observed.hasWaited() && timetable.hasCycleBegun(tick.timeMs(), tick.elapsedMs());
-    return givesTurn ? observed.with(observed.readiness.givingTurn()) : observed;
+    return noteSilence(tick).noteCycle(tick).notePace(tick);
+  }
+
+  private SlotWait noteCycle(SlotEvent.Tick tick) {
+    if (!timetable.hasCycleBegun(tick.timeMs(), tick.elapsedMs())) {
+      return this;
+    }
+    SlotReadiness next = readiness.inNextCycle();
+    return with(hasWaited() ? next.givingTurn() : next);
+  }
+
+  /** A call has several commands, so it cannot end in time if each query is slow. */
+  private SlotWait notePace(SlotEvent.Tick tick) {
+    return queries.pace() == Pace.ALWAYS_SLOW && readiness.overrun() == Overrun.NOT_NEEDED
+        ? with(readiness.withSlowDevice(timetable.ownsCycleAt(tick.timeMs())))
+        : this;
   }
 
   private boolean hasWaited() {
@@ -162,7 +187,7 @@ public final class SlotWait {
     if (isPartnerOff()) {
       return Call.UNLIMITED;
     }
-    return readiness.isDeviceSlow() ? Call.WHILE_NETWORK_ANSWERS : Call.UNTIL_DEADLINE;
+    return readiness.overrun() == Overrun.OWN_CYCLE ? Call.WHILE_NETWORK_ANSWERS : Call.UNTIL_DEADLINE;
   }
 
   private boolean mustKill(SlotEvent.Tick tick) {
@@ -175,7 +200,7 @@ public final class SlotWait {
   }
 
   private Step kill(SlotEvent.Tick tick) {
-    SlotReadiness after = tick.hasNetwork() ? readiness.withSlowDevice() : readiness;
+    SlotReadiness after = tick.hasNetwork() ? readiness.withSlowDevice(timetable.ownsCycleAt(tick.timeMs())) : readiness;
     return new Step(with(Call.NONE).with(after), Effect.KILL_AGENT);
   }
 

@@ -1,5 +1,7 @@
 package dev.drover.format.report;
 
+import java.math.RoundingMode;
+import java.math.BigDecimal;
 import dev.drover.model.DurationFormat;
 import dev.drover.model.status.PairTakeover;
 import java.io.IOException;
@@ -15,21 +17,23 @@ final class PairTakeoverReport {
   /** Returns the items of the status. */
   static List<String> lines(PairTakeover pair) {
     List<String> lines = new ArrayList<>();
-    Duration rounded = pair.slot().plusMillis(500).truncatedTo(ChronoUnit.SECONDS);
+    BigDecimal seconds =
+        BigDecimal.valueOf(pair.slot().toMillis(), 3).setScale(1, RoundingMode.CEILING);
     lines.add(
-        "%s survives a split. If it loses its network, %s waits %s before it fences."
-            .formatted(pair.favoured(), pair.other(), DurationFormat.format(rounded)));
+        "%s survives a split. If it loses its network, %s waits %ss before it fences."
+            .formatted(pair.favoured(), pair.other(), seconds.stripTrailingZeros().toPlainString()));
     if (pair.stated().compareTo(pair.slot()) >= 0) {
       lines.add(
           "The configuration states a fencing delay of %s, which a pair does not need."
               .formatted(DurationFormat.format(pair.stated())));
     } else if (!pair.unmeasured().isEmpty()) {
+      boolean isOtherNext = pair.unmeasured().contains(pair.other());
       lines.add(
-          "The wait follows the devices' times once each member has been fenced. That reboots it, so put it into standby first:");
+          "The wait follows the devices' times once each member has been fenced. That reboots it or turns it off, so put it into standby first. On %s, run:"
+              .formatted(isOtherNext ? pair.favoured() : pair.other()));
       lines.add(
           "drover node standby %s --wait && drover stonith fence %1$s && drover node unstandby %1$s"
-              .formatted(
-                  pair.unmeasured().contains(pair.other()) ? pair.other() : pair.favoured()));
+              .formatted(isOtherNext ? pair.other() : pair.favoured()));
     }
     return lines;
   }

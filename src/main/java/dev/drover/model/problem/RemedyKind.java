@@ -24,6 +24,9 @@ public enum RemedyKind {
 
   // The clients' network
   REPAIR_NETWORK("check the cable and the switch port of %1$s, and the router", ""),
+  REPAIR_NETWORK_OR_MOVE(
+      "check the cable and the switch port of %1$s, and the router; if another node has the network, `drover resource move` takes a service there",
+      ""),
 
   // Failed resources. Each cleanup names the repair that must come first.
   REPAIR_AND_CLEAN_UP(

@@ -224,6 +224,7 @@ public final class Forecast {
   public Optional<ClusterProblem> findObstacleOn(String node, ResourceConfig service) {
     return new FailingChecks(before.status())
         .findObstacle(service, node)
+        .or(() -> LostClientNetwork.findOn(node, before))
         .or(() -> findFailedExamination(node, service));
   }
 

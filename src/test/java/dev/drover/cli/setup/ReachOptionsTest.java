@@ -38,6 +38,7 @@ class ReachOptionsTest {
   @ValueSource(
       strings = {
         PAIR + " --reach 192.0.2.254",
+        PAIR + " --reach 192.0.2.253,192.0.2.254:22",
         PAIR + " --without-reach",
         PAIR + " --witness c=192.0.2.13",
         PAIR + " --member c=192.0.2.13",
@@ -46,6 +47,14 @@ class ReachOptionsTest {
       })
   void otherClustersAreCreated(String options) {
     assertThat(init(options).expect(0)).contains("Created the files").doesNotContain("warning");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"192.0.2.11", "192.0.2.12:22", "b", "127.0.0.1", "localhost", "0.0.0.0"})
+  void memberCannotBeItsOwnReachAddress(String address) {
+    assertThat(init(PAIR + " --reach 192.0.2.254 --reach " + address).expect(64))
+        .contains("found `%s` for `--reach`, expected another machine".formatted(address));
+    assertThat(folder).isEmptyDirectory();
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.drover.daemon.simulation.cases;
 
+import dev.drover.protocol.OperatorRequest.BeginSwitchover;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.simulation.ScriptedCluster;
@@ -80,6 +82,23 @@ class ClientNetworkTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void switchoverToAMemberWithoutTheNetworkIsRejected(int members) {
+    try (ScriptedCluster cluster = start(create(members))) {
+      cluster.begin(Kind.PULL_CLIENT_CABLE, "n2");
+      cluster.runFor(Duration.ofSeconds(8));
+
+      CommandResponse response =
+          cluster.send(BeginSwitchover.VERB, Map.of("resource", "web", "node", "n2", "timeout", "600000"));
+
+      assertThat(response.succeeded()).as(response.text()).isFalse();
+      assertThat(response.text()).contains("n2", "the clients' network");
+      assertThat(cluster.events()).doesNotContain("no device or watchdog can fence");
+      assertNothingMoved(cluster);
+    }
+  }
+
   @Test
   void shortInterruptionsMoveNothing() {
     try (ScriptedCluster cluster = start(create(2))) {
@@ -129,6 +148,7 @@ class ClientNetworkTest {
       privatePorts.run();
       cluster.runFor(MINUTE);
       cluster.awaitProblem(LOSS);
+      assertThat(cluster.succeed("why", Map.of("subject", "web"))).contains(LOSS);
       activePort.run();
       assertNothingMoved(cluster);
     }

@@ -71,6 +71,7 @@ class FencingSlotsTest {
     cluster.succeed("fence-node", Map.of("node", node));
     cluster.runFor(Duration.ofMinutes(1));
     cluster.awaitAllOnline();
+    assertThat(cluster.events()).doesNotContain("peer is no longer part of the cluster");
   }
 
   @ParameterizedTest
@@ -123,7 +124,7 @@ class FencingSlotsTest {
   void measuredDevicesShortenTheWaitUntilTheyAreReplaced() {
     try (ScriptedCluster cluster = pair(file -> file, each -> {}, Feature.NETWORK_CHECK)) {
       assertThat(cluster.status())
-          .contains("drover node standby n2 --wait && drover stonith fence n2");
+          .contains("On n1, run:", "drover node standby n2 --wait && drover stonith fence n2");
       measure(cluster, "n2");
       assertThat(cluster.status()).contains("stonith fence n1").doesNotContain("stonith fence n2");
       measure(cluster, "n1");
@@ -185,7 +186,7 @@ class FencingSlotsTest {
         repair.run();
         cluster.runFor(Duration.ofSeconds(7));
       }
-      cluster.runFor(Duration.ofSeconds(kind.equals("slow") ? 115 : 20));
+      cluster.runFor(Duration.ofSeconds(kind.equals("slow") ? 155 : 20));
 
       assertThat(cluster.isRunning("web", "n2")).as(cluster::log).isTrue();
     }

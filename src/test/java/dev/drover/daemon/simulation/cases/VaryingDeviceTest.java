@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,9 +25,12 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Splits pairs whose device takes between one and three times some time for each command, and
  * compares the slots with the turns and settings of the starters of 0.7.0.
  */
+@Execution(ExecutionMode.CONCURRENT)
 @Tag(TestLevel.SWEEPS)
 class VaryingDeviceTest {
   private static final int SPLITS = Sweeps.IS_EXHAUSTIVE ? 40 : 4;
+  private static final int MAX_MEASUREMENTS = 12;
+  private static final int MAX_MINUTES = 4;
 
   private static final String FILE =
       """
@@ -58,7 +63,7 @@ class VaryingDeviceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {200, 1_000, 2_000, 4_000})
+  @ValueSource(ints = {200, 1_000, 2_000, 3_000, 4_000})
   void bothMachinesAreOffNoMoreOftenThanWithTheFormerStarter(int shortestMillis) {
     Map<Outcome, Integer> former = countOutcomes(Schedule.FORMER_STARTER, shortestMillis);
 
@@ -68,6 +73,9 @@ class VaryingDeviceTest {
       assertThat(outcomes.getOrDefault(Outcome.BOTH_OFF, 0))
           .as("%s: %s, and formerly %s", schedule, outcomes, former)
           .isLessThanOrEqualTo(former.getOrDefault(Outcome.BOTH_OFF, 0));
+      assertThat(outcomes.getOrDefault(Outcome.ACTIVE_SURVIVES, 0))
+          .as("%s: %s", schedule, outcomes)
+          .isGreaterThanOrEqualTo(SPLITS * 3 / 4);
     }
   }
 
@@ -91,6 +99,7 @@ class VaryingDeviceTest {
       String file = schedule == Schedule.FORMER_STARTER ? FORMER_STARTER : FILE;
       cluster.start(file.replace("ACTIVE", active));
       if (schedule == Schedule.MEASURED_SLOTS) {
+        cluster.awaitStatus("stonith fence");
         measureDevice(cluster);
       }
       cluster.runFor(Duration.ofMinutes(1).plusMillis(random.nextLong(1_000)));
@@ -99,7 +108,11 @@ class VaryingDeviceTest {
       device.leavesOff = true;
 
       cluster.begin(Kind.SEPARATE, "n1", "n2");
-      cluster.runFor(Duration.ofMinutes(4));
+      for (int i = 0; i < MAX_MINUTES && device.fencedNodes.isEmpty(); i++) {
+        cluster.runFor(Duration.ofMinutes(1));
+      }
+      // The device may have accepted a command of the other member too.
+      cluster.runFor(Duration.ofSeconds(20));
 
       return outcome(device.fencedNodes, active);
     }
@@ -111,8 +124,10 @@ class VaryingDeviceTest {
         : Setup.of(2, 0, Feature.NETWORK_CHECK, Feature.RETRYING_DEVICE);
   }
 
+  /** A fencing does not count if the query before it has timed out. */
   private static void measureDevice(ScriptedCluster cluster) {
-    for (String node : List.of("n1", "n2")) {
+    for (int i = 0; i < MAX_MEASUREMENTS && cluster.status().contains("stonith fence"); i++) {
+      String node = cluster.status().contains("stonith fence n1") ? "n1" : "n2";
       cluster.succeed("fence-node", Map.of("node", node));
       cluster.runFor(Duration.ofMinutes(2));
       cluster.awaitAllOnline();
