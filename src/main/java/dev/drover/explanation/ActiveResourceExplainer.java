@@ -1,7 +1,5 @@
 package dev.drover.explanation;
 
-import dev.drover.model.fact.Refuge;
-import dev.drover.model.fact.StrandedService;
 import dev.drover.explanation.reason.Answer;
 import dev.drover.explanation.reason.Answer.State;
 import dev.drover.explanation.reason.Reason;
@@ -26,11 +24,13 @@ import dev.drover.model.fact.Interrupted;
 import dev.drover.model.fact.MustStop;
 import dev.drover.model.fact.RecoverForGuestNode;
 import dev.drover.model.fact.RedoOperation;
+import dev.drover.model.fact.Refuge;
 import dev.drover.model.fact.RestartDue;
 import dev.drover.model.fact.RestartsWith;
 import dev.drover.model.fact.RoleDue;
 import dev.drover.model.fact.RunsInside;
 import dev.drover.model.fact.StopForAgentChange;
+import dev.drover.model.fact.StrandedService;
 import dev.drover.model.fact.TakesRole;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.NodeAssessment;
@@ -85,11 +85,7 @@ final class ActiveResourceExplainer {
     if (staysThere && stop.isEmpty()) {
       return primitive.failed()
           ? Answer.of(id, State.HAS_FAILED, current, explainUnrecovered(primitive))
-          : Answer.of(
-              id,
-              State.RUNS,
-              current,
-              explainStay(primitive, next.orElseThrow()));
+          : Answer.of(id, State.RUNS, current, explainStay(primitive, next.orElseThrow()));
     }
     if (next.isPresent() && stop.isPresent() && awaitsHandover(primitive)) {
       // The handover delays the start, but is not the reason for the stop.
@@ -122,7 +118,8 @@ final class ActiveResourceExplainer {
             .conclusions
             .about(primitive.baseName(), StrandedService.class, StrandedService::resource)
             .filter(fact -> context.nodeName(fact.node()).equals(node))
-            .anyMatch(fact -> context.conclusions.lacks(fact.service(), Refuge.class, Refuge::service));
+            .anyMatch(
+                fact -> context.conclusions.lacks(fact.service(), Refuge.class, Refuge::service));
     return isStranded
         ? new Pair(reason, Joint.ASIDE, Topic.WITHOUT_CLIENT_NETWORK.of(node))
         : reason;

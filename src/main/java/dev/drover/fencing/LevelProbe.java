@@ -1,11 +1,11 @@
 package dev.drover.fencing;
 
-import java.util.Collections;
 import dev.drover.devices.FencingDevice;
 import dev.drover.fencing.device.PowerAnswer;
 import dev.drover.fencing.device.PowerAnswer.Kind;
 import dev.drover.fencing.device.PowerStatusQueries;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -38,7 +38,8 @@ final class LevelProbe {
   private volatile boolean isSeenOn;
   private volatile Duration timeout = USUAL_TIMEOUT;
 
-  LevelProbe(PowerStatusQueries queries, List<FencingDevice> level, String node, Duration expected) {
+  LevelProbe(
+      PowerStatusQueries queries, List<FencingDevice> level, String node, Duration expected) {
     this.queries = queries;
     this.level = level;
     this.node = node;

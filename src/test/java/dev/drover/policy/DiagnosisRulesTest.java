@@ -65,7 +65,9 @@ class DiagnosisRulesTest {
         finds("fencing-pending CONFIRM_FENCING", cluster("noQuorum pair"), node(""), FENCING),
         finds("node-unhealthy SHOW_ATTRIBUTES", node("red")),
         finds("client-network-lost REPAIR_NETWORK", new ObservedNetworkLoss("a", "silence", "")),
-        finds("client-network-lost REPAIR_NETWORK_OR_MOVE", new ObservedNetworkLoss("a", "silence", "web")),
+        finds(
+            "client-network-lost REPAIR_NETWORK_OR_MOVE",
+            new ObservedNetworkLoss("a", "silence", "web")),
         finds("resource-unmanaged MANAGE_RESOURCE", web("unmanaged")),
         finds("resource-pinned CLEAR_MOVES", move(false, false), move(true, true)),
         finds("resource-banned CLEAR_MOVES", move(true, false), move(false, true)),

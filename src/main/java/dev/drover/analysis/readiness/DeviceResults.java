@@ -1,6 +1,5 @@
 package dev.drover.analysis.readiness;
 
-import dev.drover.simulator.forecast.LostClientNetwork;
 import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.fact.ExaminationKind;
@@ -16,6 +15,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.task.Task;
+import dev.drover.simulator.forecast.LostClientNetwork;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.drover.analysis.switchover;
 
-import dev.drover.simulator.forecast.LostClientNetwork;
 import dev.drover.analysis.readiness.LiveCluster;
 import dev.drover.analysis.readiness.OutagePredictor;
 import dev.drover.change.ChangeEffect;
@@ -28,6 +27,7 @@ import dev.drover.protocol.SwitchoverReport;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.forecast.ChangeForecast;
 import dev.drover.simulator.forecast.Forecast;
+import dev.drover.simulator.forecast.LostClientNetwork;
 import dev.drover.simulator.signer.chain.HandoverForecast;
 import dev.drover.simulator.signer.chain.HandoverPreview;
 import dev.drover.state.ConfigurationOverride;

@@ -34,9 +34,15 @@ record LogSituation(
    * @param contact what earlier processes stored about the other of two members
    * @param wasUsed whether the log has an entry, and a release that keeps its log has opened it
    * @param hasLedAlone whether this member had the only vote when it last ran
+   * @param isOvertakenAlone whether it would lead alone, although the other of two members has set
+   *     a later log aside as damaged
    */
   record OwnLog(
-      LogIdentity identity, PeerContactSinceBoot contact, boolean wasUsed, boolean hasLedAlone) {}
+      LogIdentity identity,
+      PeerContactSinceBoot contact,
+      boolean wasUsed,
+      boolean hasLedAlone,
+      boolean isOvertakenAlone) {}
 
   LogChoice choose() {
     Optional<ClusterMessage.LogStatus> highest = otherMembers.withHighestEpoch();
@@ -59,6 +65,10 @@ record LogSituation(
         && highest.epoch() == own.identity().epoch()
         && !highest.groupId().equals(own.identity().id().toString())) {
       return new LogChoice.Wait(UnopenedLog.differingFrom(highest.node(), folder.toString()));
+    }
+    if (own.isOvertakenAlone() && others.size() == 1) {
+      // The services of the other member still run, and this log knows nothing of them.
+      return new LogChoice.Wait(UnopenedLog.overtakenBy(others.get(0)));
     }
     if (own.contact() != PeerContactSinceBoot.NONE) {
       return new LogChoice.Open(own.contact() == PeerContactSinceBoot.ESTABLISHED, Set.of());

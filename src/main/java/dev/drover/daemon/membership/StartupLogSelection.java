@@ -440,7 +440,8 @@ public final class StartupLogSelection implements OpenLog {
                 identity,
                 storedPeerContact(),
                 Files.exists(openedMarker()) && hasEntry(),
-                hasLedAlone(identity));
+                hasLedAlone(identity),
+                store.hasOvertakenLog() && store.isOnlyVoterOf(identity));
     return new LogSituation(site.get(), store.folder().folder(), own, hasFormerLog(), otherMembers);
   }
 

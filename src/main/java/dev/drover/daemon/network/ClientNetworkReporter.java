@@ -1,6 +1,5 @@
 package dev.drover.daemon.network;
 
-import java.util.Set;
 import dev.drover.daemon.command.agents.AgentToolForwarder.LeaderClient;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -62,7 +62,12 @@ public final class ClientNetworkReporter {
     Map<String, Loss> others = ClientNetworkReport.lossesIn(state.status());
     others.remove(context.node());
     ClientNetworkReport report =
-        sensor.check(state.configuration(), startedResources.get(), others.values(), daemonStartId.get(), now);
+        sensor.check(
+            state.configuration(),
+            startedResources.get(),
+            others.values(),
+            daemonStartId.get(),
+            now);
     ClientNetworkReport.describeChange("this member", latest, report.text())
         .ifPresent(context.logger()::log);
     latest = report.text();

@@ -1,6 +1,5 @@
 package dev.drover.daemon.network;
 
-import java.util.Set;
 import dev.drover.controller.ClientNetworkHistory;
 import dev.drover.daemon.membership.HostProbe;
 import dev.drover.daemon.network.NetworkInterfaces.Carrier;
@@ -14,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds out whether this member has the clients' network. It counts checks instead of reading a
@@ -50,7 +50,11 @@ final class ClientNetworkSensor {
    * @param others the losses that other members report
    */
   ClientNetworkReport check(
-      Configuration configuration, Set<String> started, Collection<Loss> others, String daemonStartId, Instant now) {
+      Configuration configuration,
+      Set<String> started,
+      Collection<Loss> others,
+      String daemonStartId,
+      Instant now) {
     Map<String, Carrier> carriers = serviceInterfaces.check(configuration, started);
     reachAddresses.forEach(ReachAddress::check);
     Optional<String> fault = findFault(carriers);

@@ -1,10 +1,10 @@
 package dev.drover.daemon.network;
 
-import java.util.Set;
-import java.util.HashSet;
-import dev.drover.daemon.network.NetworkInterfaces.Exit;
 import dev.drover.daemon.network.NetworkInterfaces.Carrier;
+import dev.drover.daemon.network.NetworkInterfaces.Exit;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Follows the interface that leads to one address. */

@@ -1,6 +1,5 @@
 package dev.drover.daemon.network;
 
-import java.util.Optional;
 import dev.drover.daemon.network.NetworkInterfaces.Carrier;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
@@ -9,6 +8,7 @@ import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.AgentTrait;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;

@@ -1,6 +1,5 @@
 package dev.drover.daemon.pair;
 
-import java.util.Objects;
 import static dev.drover.model.status.Claim.Evidence.RUNNING;
 
 import dev.drover.controller.ClaimEnforcer;
@@ -22,6 +21,7 @@ import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;

@@ -8,7 +8,8 @@ package dev.drover.fencing.slots;
  * @param returns how often the device has answered again after a failure, up to the limit
  * @param pace how the answers compare with the time that a slot leaves for one
  */
-record DeviceQueries(boolean isRunning, long ageMs, long slowestMs, Result latest, int returns, Pace pace) {
+record DeviceQueries(
+    boolean isRunning, long ageMs, long slowestMs, Result latest, int returns, Pace pace) {
   /** A single slow answer may have waited for the end of an outage. */
   enum Pace {
     UNKNOWN,
@@ -38,7 +39,8 @@ record DeviceQueries(boolean isRunning, long ageMs, long slowestMs, Result lates
   /** So many failures in between answers are no outages. */
   private static final int RETURNS_OF_UNSTEADY_DEVICE = 4;
 
-  static final DeviceQueries NONE = new DeviceQueries(false, SPACING_MS, 0, Result.NONE, 0, Pace.UNKNOWN);
+  static final DeviceQueries NONE =
+      new DeviceQueries(false, SPACING_MS, 0, Result.NONE, 0, Pace.UNKNOWN);
 
   boolean isNextDue() {
     return !isRunning && ageMs >= SPACING_MS;
@@ -66,7 +68,12 @@ record DeviceQueries(boolean isRunning, long ageMs, long slowestMs, Result lates
   DeviceQueries answered(Result result, long durationMs, boolean isPrompt) {
     boolean hasReturned = latest == Result.FAILURE && !isUnsteady();
     return new DeviceQueries(
-        false, ageMs, Math.max(slowestMs, durationMs), result, returns + (hasReturned ? 1 : 0), pace.after(isPrompt));
+        false,
+        ageMs,
+        Math.max(slowestMs, durationMs),
+        result,
+        returns + (hasReturned ? 1 : 0),
+        pace.after(isPrompt));
   }
 
   DeviceQueries failed() {

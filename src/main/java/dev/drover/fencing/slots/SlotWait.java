@@ -1,8 +1,8 @@
 package dev.drover.fencing.slots;
 
 import dev.drover.fencing.slots.DeviceQueries.Pace;
-import dev.drover.fencing.slots.SlotReadiness.Overrun;
 import dev.drover.fencing.slots.DeviceQueries.Result;
+import dev.drover.fencing.slots.SlotReadiness.Overrun;
 import dev.drover.fencing.slots.SlotTimetable.Phase;
 import java.util.Objects;
 
@@ -187,7 +187,9 @@ public final class SlotWait {
     if (isPartnerOff()) {
       return Call.UNLIMITED;
     }
-    return readiness.overrun() == Overrun.OWN_CYCLE ? Call.WHILE_NETWORK_ANSWERS : Call.UNTIL_DEADLINE;
+    return readiness.overrun() == Overrun.OWN_CYCLE
+        ? Call.WHILE_NETWORK_ANSWERS
+        : Call.UNTIL_DEADLINE;
   }
 
   private boolean mustKill(SlotEvent.Tick tick) {
@@ -200,7 +202,10 @@ public final class SlotWait {
   }
 
   private Step kill(SlotEvent.Tick tick) {
-    SlotReadiness after = tick.hasNetwork() ? readiness.withSlowDevice(timetable.ownsCycleAt(tick.timeMs())) : readiness;
+    SlotReadiness after =
+        tick.hasNetwork()
+            ? readiness.withSlowDevice(timetable.ownsCycleAt(tick.timeMs()))
+            : readiness;
     return new Step(with(Call.NONE).with(after), Effect.KILL_AGENT);
   }
 

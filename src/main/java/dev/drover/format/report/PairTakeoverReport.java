@@ -1,12 +1,10 @@
 package dev.drover.format.report;
 
-import java.math.RoundingMode;
-import java.math.BigDecimal;
 import dev.drover.model.DurationFormat;
 import dev.drover.model.status.PairTakeover;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.temporal.ChronoUnit;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,7 +19,8 @@ final class PairTakeoverReport {
         BigDecimal.valueOf(pair.slot().toMillis(), 3).setScale(1, RoundingMode.CEILING);
     lines.add(
         "%s survives a split. If it loses its network, %s waits %ss before it fences."
-            .formatted(pair.favoured(), pair.other(), seconds.stripTrailingZeros().toPlainString()));
+            .formatted(
+                pair.favoured(), pair.other(), seconds.stripTrailingZeros().toPlainString()));
     if (pair.stated().compareTo(pair.slot()) >= 0) {
       lines.add(
           "The configuration states a fencing delay of %s, which a pair does not need."

@@ -1,7 +1,5 @@
 package dev.drover.daemon.network;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.change.ConfigurationTextReader;
@@ -21,6 +19,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClientNetworkSensorTest implements NetworkInterfaces {
   private static final String SERVICE = "192.0.2.10";

@@ -211,8 +211,7 @@ public final class PowerSwitch {
     /** Sends one command, and repeats it while the device cannot be reached. */
     private void send(Runnable whenCarriedOut) {
       long deadline = time.millis() + RETRY_MILLIS;
-      time.after(
-          delays.between(50, 400).plus(slowness()), () -> send(whenCarriedOut, deadline));
+      time.after(delays.between(50, 400).plus(slowness()), () -> send(whenCarriedOut, deadline));
     }
 
     private void send(Runnable whenCarriedOut, long deadline) {

@@ -1,7 +1,5 @@
 package dev.drover.daemon.simulation.cases;
 
-import dev.drover.protocol.OperatorRequest.BeginSwitchover;
-import dev.drover.protocol.ClusterMessage.CommandResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.simulation.ScriptedCluster;
@@ -9,6 +7,8 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.levels.TestLevel;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest.BeginSwitchover;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +90,8 @@ class ClientNetworkTest {
       cluster.runFor(Duration.ofSeconds(8));
 
       CommandResponse response =
-          cluster.send(BeginSwitchover.VERB, Map.of("resource", "web", "node", "n2", "timeout", "600000"));
+          cluster.send(
+              BeginSwitchover.VERB, Map.of("resource", "web", "node", "n2", "timeout", "600000"));
 
       assertThat(response.succeeded()).as(response.text()).isFalse();
       assertThat(response.text()).contains("n2", "the clients' network");

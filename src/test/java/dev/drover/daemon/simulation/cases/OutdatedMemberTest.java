@@ -3,6 +3,7 @@ package dev.drover.daemon.simulation.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.simulation.ScriptedCluster;
+import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.levels.TestLevel;
 import java.io.IOException;
@@ -118,6 +119,35 @@ class OutdatedMemberTest {
           .contains("--it-is-off --accept-data-loss n2")
           .doesNotContain("is reachable", "not fenced yet");
       cluster.succeed("fence-confirm", Map.of("node", "n2", "lose", "true"));
+      assertThat(cluster.awaitLeader()).isEqualTo("n1");
+    }
+  }
+
+  @Test
+  void formerOnlyVoterDoesNotLeadBesideALaterLogThatIsDamaged() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2, Feature.FENCING_OFF)) {
+      Runnable restoreFirst = cluster.cutPower("n1");
+      cluster.awaitRunning("web", "n2");
+      cluster.awaitIdle();
+      Runnable restoreSecond = cluster.cutPower("n2");
+      restoreFirst.run();
+      cluster.boot("n1");
+      cluster.runFor(Duration.ofSeconds(30));
+      cluster.sendTo("n1", "fence-confirm", Map.of("node", "n2", "lose", "true"));
+      cluster.awaitRunning("web", "n1");
+      cluster.runFor(Duration.ofSeconds(10));
+      cluster.machine("n1").damageSnapshot();
+      cluster.runFor(Duration.ofSeconds(10));
+
+      restoreSecond.run();
+      cluster.boot("n2");
+      cluster.runFor(Duration.ofMinutes(2));
+
+      assertThat(cluster.isRunning("web", "n2")).as(cluster::log).isFalse();
+      assertThat(cluster.sendTo("n2", "status", Map.of()).text()).contains("--accept-data-loss");
+      cluster.cutPower("n2");
+      cluster.runFor(Duration.ofSeconds(10));
+      cluster.sendTo("n1", "fence-confirm", Map.of("node", "n2", "lose", "true"));
       assertThat(cluster.awaitLeader()).isEqualTo("n1");
     }
   }
