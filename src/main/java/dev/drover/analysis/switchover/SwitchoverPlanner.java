@@ -27,7 +27,6 @@ import dev.drover.protocol.SwitchoverReport;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.forecast.ChangeForecast;
 import dev.drover.simulator.forecast.Forecast;
-import dev.drover.simulator.forecast.LostClientNetwork;
 import dev.drover.simulator.signer.chain.HandoverForecast;
 import dev.drover.simulator.signer.chain.HandoverPreview;
 import dev.drover.state.ConfigurationOverride;
@@ -264,8 +263,7 @@ public final class SwitchoverPlanner {
     Forecast prediction = forecast.expected();
     List<String> outages = prediction.outages().stream().map(Outage::describe).toList();
     Optional<String> obstacle =
-        findLostNetwork(target)
-            .or(() -> findReportedObstacle(prediction))
+        findReportedObstacle(prediction)
             .or(() -> findObstacle(service, target, overrides, prediction))
             .or(() -> findFailedExamination(target, prediction));
     if (obstacle.isPresent()) {
@@ -314,11 +312,6 @@ public final class SwitchoverPlanner {
             each ->
                 "%s has failed on %s since its last cleanup, and may fail there again"
                     .formatted(each.getKey(), record.target()));
-  }
-
-  private Optional<String> findLostNetwork(String target) {
-    return LostClientNetwork.findOn(target, cluster.state())
-        .map(loss -> loss.cause() + "\nhint: repair that, and run the command again");
   }
 
   private static Optional<String> findReportedObstacle(Forecast prediction) {

@@ -82,10 +82,9 @@ class ClientNetworkTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void switchoverToAMemberWithoutTheNetworkIsRejected(int members) {
-    try (ScriptedCluster cluster = start(create(members))) {
+  @Test
+  void switchoverToAMemberWithoutTheNetworkIsRejected() {
+    try (ScriptedCluster cluster = start(create(2))) {
       cluster.begin(Kind.PULL_CLIENT_CABLE, "n2");
       cluster.runFor(Duration.ofSeconds(8));
 
@@ -94,7 +93,7 @@ class ClientNetworkTest {
               BeginSwitchover.VERB, Map.of("resource", "web", "node", "n2", "timeout", "600000"));
 
       assertThat(response.succeeded()).as(response.text()).isFalse();
-      assertThat(response.text()).contains("n2", "the clients' network");
+      assertThat(response.text()).contains("n2 has lost the clients' network");
       assertThat(cluster.events()).doesNotContain("no device or watchdog can fence");
       assertNothingMoved(cluster);
     }

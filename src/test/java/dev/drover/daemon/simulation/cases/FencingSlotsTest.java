@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests a pair without any setting that decides a split. */
 @Tag(TestLevel.SWEEPS)
 class FencingSlotsTest {
-  private static final String FILE =
+  static final String FILE =
       """
       nodes: [n1, n2]
       options: {fencing-action: reboot}

@@ -32,19 +32,9 @@ class VaryingDeviceTest {
   private static final int MAX_MEASUREMENTS = 12;
   private static final int MAX_MINUTES = 4;
 
-  private static final String FILE =
-      """
-      nodes: [n1, n2]
-      options: {fencing-action: reboot}
-      resources:
-        - {primitive: power, agent: "stonith:fence_simulated", parameters: {pcmk_host_list: "n1 n2"}}
-        - {primitive: web, agent: "ocf:simulated:service", operations: {monitor: 10s}}
-      constraints:
-        - {locate: web, on: ACTIVE, score: 50}
-      """;
-
   private static final String FORMER_STARTER =
-      FILE.replace(
+      FencingSlotsTest.FILE
+          .replace(
               "fencing-action: reboot",
               "priority-fencing-delay: 15s, priority-fencing-power-check: true")
           .replace("operations:", "options: {priority: 10}, operations:");
@@ -96,8 +86,8 @@ class VaryingDeviceTest {
       PowerSwitch device = cluster.simulation.powerSwitch;
       device.commandTime =
           () -> Duration.ofMillis(random.nextLong(shortestMillis, 3L * shortestMillis));
-      String file = schedule == Schedule.FORMER_STARTER ? FORMER_STARTER : FILE;
-      cluster.start(file.replace("ACTIVE", active));
+      String file = schedule == Schedule.FORMER_STARTER ? FORMER_STARTER : FencingSlotsTest.FILE;
+      cluster.start(file.replace("on: n1", "on: " + active));
       if (schedule == Schedule.MEASURED_SLOTS) {
         cluster.awaitStatus("stonith fence");
         measureDevice(cluster);
