@@ -6,11 +6,12 @@ import static dev.drover.eligibility.Protocol.RECORD_RETURN;
 import static dev.drover.eligibility.Protocol.WAIT_AGAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.eligibility.Entry.Run;
 import dev.drover.eligibility.Protocol.Guard;
+import dev.drover.eligibility.Protocol.Hazard;
 import dev.drover.eligibility.Protocol.Step;
 import dev.drover.eligibility.Search.Trace;
 import dev.drover.eligibility.Server.Waiting;
-import dev.drover.eligibility.State.Marks;
 import dev.drover.eligibility.State.Node;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ContinueAloneModelTest {
   /** Has a part of the moves, so that a search for something that exists ends sooner. */
-  private static final Protocol SMALL = CORRECT.withoutStrayStarts();
+  private static final Protocol SMALL = CORRECT.withOnly();
+
+  private static final Protocol WITH_INTACT_DISKS =
+      CORRECT.withOnly(Hazard.STRAY_START, Hazard.MAINTENANCE, Hazard.RESTORED_CLUSTER);
 
   @Test
   void noAcknowledgedCommitIsLost() {
@@ -39,7 +43,7 @@ class ContinueAloneModelTest {
     State alone = reach(State.INITIAL, it -> isAlone(it, Node.A) && it.isAcknowledged());
     assertThat(alone.b().hasCommit()).isFalse();
 
-    State returned = reach(alone, it -> it.marks() == Marks.NOBODY);
+    State returned = reach(alone, it -> it.entry().standby() == Run.PRESENT);
     assertThat(returned.a().waiting()).isEqualTo(Waiting.ON);
 
     State failedOver = reach(returned, it -> isAlone(it, Node.B));
@@ -50,12 +54,28 @@ class ContinueAloneModelTest {
   }
 
   @Test
-  void runningPrimaryRewritesAVoidedRecordAndCanDeleteIt() {
-    State voided = reach(State.INITIAL, it -> it.marks() == Marks.BOTH);
-    State rewritten = reach(voided, it -> it.marks() != Marks.BOTH);
-    State deleted = reach(rewritten, it -> it.marks() == Marks.NO_RECORD);
+  void oneServerIsPromotedOnceBothAreBackWithTheirData() {
+    assertThat(findStall(WITH_INTACT_DISKS)).isEmpty();
+  }
 
-    assertThat(deleted.claim()).isEqualTo(voided.claim());
+  @Test
+  void noServerIsPromotedIfAllWalOfThePrimaryDoesNotSuffice() {
+    assertThat(findStall(WITH_INTACT_DISKS.without(Guard.ALL_WAL_OF_THE_PRIMARY_SUFFICES)))
+        .isPresent();
+  }
+
+  @Test
+  void runningPrimaryRewritesAVoidRecord() {
+    State voided = State.INITIAL.with(Entry.VOID);
+    State rewritten = reach(voided, it -> !it.entry().isVoid());
+
+    assertThat(rewritten.claim()).isEqualTo(voided.claim());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"RESTORED_MEMORY", "RECENTLY_RESTORED_PRIMARY"})
+  void commitIsLostBeyondTheLimit(Hazard hazard) {
+    assertLoss("with " + hazard, CORRECT.withOnly(hazard));
   }
 
   @Test
@@ -87,11 +107,14 @@ class ContinueAloneModelTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ALL_WAL_OF_THE_PRIMARY_SUFFICES")
   void commitIsLostWithout(Guard guard) {
-    boolean needsStrayStart =
-        guard == Guard.ROLE_CHECK || guard == Guard.MARKED_PRIMARY_IS_NOT_ADOPTED;
-    assertLoss("without " + guard, (needsStrayStart ? CORRECT : SMALL).without(guard));
+    assertLoss("without " + guard, CORRECT.without(guard));
+  }
+
+  private static Optional<Trace> findStall(Protocol protocol) {
+    return Search.find(
+        protocol, State.INITIAL, it -> new Eligibility(protocol, it).isStuckAfterBoot());
   }
 
   private static void assertLoss(String mutation, Protocol protocol) {

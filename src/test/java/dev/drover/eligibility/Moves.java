@@ -1,12 +1,12 @@
 package dev.drover.eligibility;
 
+import dev.drover.eligibility.Entry.Run;
 import dev.drover.eligibility.Protocol.Guard;
+import dev.drover.eligibility.Protocol.Hazard;
 import dev.drover.eligibility.Protocol.Step;
 import dev.drover.eligibility.Server.Commit;
 import dev.drover.eligibility.Server.Mode;
-import dev.drover.eligibility.Server.Waiting;
 import dev.drover.eligibility.State.Claim;
-import dev.drover.eligibility.State.Marks;
 import dev.drover.eligibility.State.Node;
 import dev.drover.eligibility.State.Version;
 import dev.drover.eligibility.State.Write;
@@ -30,11 +30,13 @@ final class Moves {
 
   private final Protocol protocol;
   private final State state;
+  private final Eligibility eligibility;
   private final List<Move> moves = new ArrayList<>();
 
   private Moves(Protocol protocol, State state) {
     this.protocol = protocol;
     this.state = state;
+    eligibility = new Eligibility(protocol, state);
   }
 
   static List<Move> from(State state, Protocol protocol) {
@@ -44,11 +46,13 @@ final class Moves {
       all.addFaults(node);
       if (state.server(node).agent().isIdle()) {
         all.addOperations(node);
+        all.addRestoredDisk(node);
       } else {
         all.addNextStep(node);
       }
     }
-    all.addRecordEvents();
+    all.addRestoredCluster();
+    all.addMaintenance();
     if (state.write() != null) {
       all.addArrival(state.write());
     }
@@ -56,9 +60,7 @@ final class Moves {
   }
 
   private void add(Object subject, Object event, State next) {
-    if (!next.isCommitAbandoned()) {
-      moves.add(new Move(subject, event, next));
-    }
+    moves.add(new Move(subject, event, next));
   }
 
   private void addServer(Node node) {
@@ -66,17 +68,27 @@ final class Moves {
     Server other = state.server(node.other());
     if (server.isPrimary()) {
       add(node, "reloads", state.with(node, it -> it.with(it.waiting().advance())));
-      if (!state.isAcknowledged() && !server.hasCommit() && !other.hasCommit()) {
+      if (!state.isAcknowledged() && !state.isCommitStored()) {
         add(node, "writes the commit", state.with(node, it -> it.with(Commit.PENDING)));
       }
     }
-    if (server.commit() == Commit.PENDING && (other.hasCommit() || !server.waiting().isInForce())) {
-      State stored = state.with(node, it -> it.with(Commit.STORED));
-      add(node, "acknowledges the commit", stored.acknowledged());
+    if (server.commit() == Commit.PENDING && server.isOpen()) {
+      State acknowledged = state.with(node, it -> it.with(Commit.STORED)).acknowledged();
+      if (other.hasCommit() || !server.waiting().isInForce()) {
+        add(node, "acknowledges the commit", acknowledged);
+      } else if (protocol.has(Hazard.COPIED_STANDBY)
+          && !protocol.has(Guard.NAME_IS_NOT_ON_THE_DISK)) {
+        add(node, "acknowledges the commit, which a copy of the standby has", acknowledged);
+      }
     }
     if (isStreamingTo(node)) {
       Commit copy = other.hasCommit() ? Commit.STORED : Commit.MISSING;
-      add(node, "replicates, or is rewound", state.with(node, it -> it.with(copy)));
+      add(
+          node,
+          "replicates, or is rewound",
+          state
+              .with(node, it -> it.with(copy).withLead(false))
+              .with(node.other(), it -> it.withLead(false)));
     }
   }
 
@@ -85,55 +97,101 @@ final class Moves {
   }
 
   private void addFaults(Node node) {
-    add(node, "the agent crashes, or times out", state.withAgent(node, Agent::ended));
-    add(node, "the server crashes", state.with(node, Server::crashed));
-    State off = state.with(node, Server::crashed).withAgent(node, Agent::ended);
-    add(node, "the machine crashes", off);
+    add(node, "the agent crashes, or times out", state.with(node, it -> it.with(Agent.IDLE)));
+    add(node, "the server crashes", state.with(node, Server::crashed).withNewRunOf(node));
+    State off = stop(node).with(node, it -> it.with(Agent.IDLE));
+    add(node, "the machine loses power", off);
     if (state.isClaimedBy(node)) {
       add(node, "is fenced after a split", off.withClaim(null));
     }
-    if (protocol.hasStrayStarts() && state.server(node).mode() == Mode.STOPPED_PRIMARY) {
+    if (protocol.has(Hazard.STRAY_START) && state.server(node).mode() == Mode.STOPPED_PRIMARY) {
       State started = state.with(node, it -> it.restartedAs(Mode.PRIMARY));
       add(node, "is started as a primary outside the cluster", started);
     }
   }
 
-  /** Adds the creation, and a restore or an accepted loss. Those are worst without any marks. */
-  private void addRecordEvents() {
-    if (state.marks() == Marks.NO_RECORD) {
-      // The version `none` repeats after a deletion, so an old request can succeed again.
-      add(CLUSTER, "applies a request to create the record", replaceRecord(Marks.NOBODY));
-    } else {
-      Marks first = protocol.has(Guard.REVIVED_RECORD_IS_VOIDED) ? Marks.BOTH : Marks.NOBODY;
-      add(CLUSTER, "revives the first record", replaceRecord(first));
-      Marks none = protocol.has(Guard.REPLACED_RECORD_IS_VOIDED) ? Marks.BOTH : Marks.NO_RECORD;
-      add(CLUSTER, "revives a state without the record", replaceRecord(none));
+  private State stop(Node node) {
+    State stopped = state.with(node, Server::crashed).withNewRunOf(node);
+    return protocol.has(Guard.STOP_CLOSES_THE_SERVER)
+        ? stopped.with(node, Server::closed)
+        : stopped;
+  }
+
+  /** Before the acknowledgement, a restore is the same as a slower replication. */
+  private void addRestoredDisk(Node node) {
+    if (!state.isAcknowledged() || !state.server(node).hasCommit()) {
+      return;
+    }
+    State restored = stop(node).with(node, it -> it.with(Commit.MISSING).withLead(false));
+    Entry entry = state.entry();
+    boolean isWriting = state.write() != null && state.write().writer() == node;
+    boolean leavesEvidence =
+        entry.isVoid()
+            ? state.server(node.other()).hasCommit() && !isWriting
+            : node != entry.primary() || entry.needsCommit();
+    if (protocol.has(leavesEvidence ? Hazard.RESTORED_DISK : Hazard.RECENTLY_RESTORED_PRIMARY)) {
+      add(node, "gets an older disk", restored);
+    }
+    if (protocol.has(Hazard.RESTORED_MEMORY) && isStreamingTo(node)) {
+      add(node, "is set back with its memory", state.with(node, it -> it.with(Commit.MISSING)));
+    }
+  }
+
+  /** If no disk has the commit, only the record knows of it. */
+  private void addRestoredCluster() {
+    if (protocol.has(Hazard.RESTORED_CLUSTER)
+        && (state.isCommitStored() || !state.isAcknowledged())) {
+      Entry revived = protocol.has(Guard.RESTORE_VOIDS_THE_RECORD) ? Entry.VOID : State.FIRST_ENTRY;
+      add(CLUSTER, "is restored", replaceRecord(revived));
+    }
+  }
+
+  private void addMaintenance() {
+    Claim claim = state.claim();
+    if (state.isInMaintenance()) {
+      boolean changesVersion = protocol.has(Guard.END_OF_MAINTENANCE_CHANGES_THE_VERSION);
+      State ended = changesVersion ? replaceRecord(state.entry()) : state;
+      add(CLUSTER, "ends the maintenance", ended.withMaintenance(false));
+      if (claim != null && claim.isPromoted()) {
+        addWaitEndedByHand(claim.node());
+      }
+    } else if (protocol.has(Hazard.MAINTENANCE)) {
+      boolean endsEligibility = protocol.has(Guard.MAINTENANCE_ENDS_ELIGIBILITY);
+      State begun = endsEligibility ? replaceRecord(state.entry().withOnlyPrimary()) : state;
+      add(CLUSTER, "begins a maintenance", begun.withMaintenance(true));
+    }
+  }
+
+  /** The operator's setting also overrides the impossible name of a server that is not open. */
+  private void addWaitEndedByHand(Node node) {
+    Server server = state.server(node);
+    if (server.isPrimary() && (server.isOpen() || eligibility.mayAdopt(node))) {
+      add(
+          node,
+          "is told by hand not to wait",
+          requestWaiting(node, false).with(node, Server::opened));
     }
   }
 
   /** Adds what the cluster may do with an instance that runs no operation. */
   private void addOperations(Node node) {
     Server server = state.server(node);
-    Waiting waiting = protocol.has(Guard.START_WITH_WAITING) ? Waiting.ON : Waiting.OFF;
-    add(
-        node,
-        "is started or demoted",
-        state.with(node, it -> it.restartedAs(Mode.STANDBY).with(waiting)));
-    addWriteBack(node);
-    if (server.isPrimary() && state.marks() != Marks.NO_RECORD) {
-      addMonitor(node, "reads the record, to leave", protocol.leaving());
-      if (isStreamingTo(node.other())) {
-        addMonitor(node, "reads the record, to return", protocol.returning());
-      }
-    }
-    if (server.isPrimary()) {
+    add(node, "is started as a standby", stop(node).with(node, it -> it.with(Mode.STANDBY)));
+    if (server.isPrimary() && server.isOpen()) {
+      addOperation(node, "begins to leave, or to end a wait by command", protocol.leaving());
+      addOperation(node, "begins a demotion", protocol.demotion());
       add(node, "turns the waiting on", requestWaiting(node, true));
+      if (isStreamingTo(node.other())) {
+        addOperation(node, "begins to confirm the standby", protocol.returning());
+      }
+    } else if (server.isPrimary() && eligibility.mayAdopt(node)) {
+      addOperation(node, "begins to adopt its server", Protocol.ADOPTION);
     }
     addDecisions(node);
   }
 
-  private void addMonitor(Node node, String event, List<Step> steps) {
-    add(node, event, state.withAgent(node, it -> readRecord(it.begin(steps))));
+  private void addOperation(Node node, String event, List<Step> steps) {
+    add(node, event, state.with(node, it -> it.with(Agent.beginning(steps))));
   }
 
   private State requestWaiting(Node node, boolean isOn) {
@@ -142,31 +200,16 @@ final class Moves {
 
   private void addDecisions(Node node) {
     Server server = state.server(node);
-    boolean isMarked = state.marks().includes(node);
     if (state.isClaimedBy(node) && !server.isPrimary()) {
-      add(node, "counts as stopped or demoted", state.withClaim(null));
+      add(node, "is stopped", stop(node).withClaim(null));
     }
-    if (state.claim() == null && server.isStandby() && !isMarked) {
+    if (state.claim() == null && server.isStandby() && eligibility.admits(node)) {
       State claimed = state.withClaim(new Claim(node, false));
-      add(node, "begins a promotion", claimed.withAgent(node, it -> it.begin(Protocol.PROMOTION)));
+      Agent promoting = Agent.beginning(Protocol.PROMOTION);
+      add(node, "begins a promotion", claimed.with(node, it -> it.with(promoting)));
     }
-    if (server.isPrimary()
-        && !state.isClaimedBy(node.other())
-        && !(isMarked && protocol.has(Guard.MARKED_PRIMARY_IS_NOT_ADOPTED))) {
+    if (server.isPrimary() && !state.isClaimedBy(node.other())) {
       add(node, "is found promoted by a probe", state.withClaim(new Claim(node, true)));
-    }
-  }
-
-  private void addWriteBack(Node node) {
-    Write saved = state.server(node).agent().writeBack();
-    if (saved != null) {
-      Version version =
-          protocol.has(Guard.WRITE_BACK_NAMES_PROMOTION) ? saved.version() : state.version();
-      State sent = send(new Write(node, version, saved.marks(), false));
-      add(
-          node,
-          "sends the former marks in a demotion",
-          sent.withAgent(node, it -> it.withWriteBack(null)));
     }
   }
 
@@ -177,48 +220,40 @@ final class Moves {
     Step step = agent.steps().get(0);
     State after =
         switch (step) {
-          case READ_RECORD ->
-              state.marks().includes(node) ? null : state.withAgent(node, this::readRecord);
-          case WRITE_MARK -> sendMark(node, agent);
-          case WRITE_NO_MARKS -> send(new Write(node, agent.version(), Marks.NOBODY, false));
+          case WRITE_WITHOUT_STANDBY -> sendAbsence(node);
+          case WRITE_WITH_STANDBY ->
+              send(node, new Entry(node, runToRecord(agent), agent.sawCommit(), false));
+          case WRITE_FINAL_POSITION ->
+              send(node, new Entry(node, Run.NONE, agent.sawCommit(), true));
           case AWAIT_WRITE -> null;
+          case OPEN -> server.isPrimary() ? state.with(node, Server::opened) : null;
           case TURN_WAITING_OFF -> requestWaiting(node, false);
           case TURN_WAITING_ON -> requestWaiting(node, true);
           case CONFIRM_WAITING -> isWaitingConfirmed(server) ? state : null;
           case READ_POSITION ->
-              server.isPrimary()
-                  ? state.withAgent(node, it -> it.withPosition(server.hasCommit()))
-                  : null;
+              state.withAgent(node, it -> it.withPosition(server.hasCommit()).with(Run.PRESENT));
           case AWAIT_FLUSH -> hasFlushed(node.other(), agent) ? state : null;
-          case SAVE_FORMER_MARKS -> state.withAgent(node, it -> saveFormerMarks(node, it));
-          case PROMOTE_SERVER ->
-              server.isStandby() ? state.with(node, it -> it.with(Mode.PRIMARY)) : null;
+          case SHUT_DOWN -> server.isPrimary() ? stop(node) : null;
+          case PROMOTE_SERVER -> server.isStandby() ? promoteServer(node) : null;
           case COMPLETE_PROMOTION ->
-              state.withClaim(new Claim(node, true)).withAgent(node, it -> it.withWriteBack(null));
+              state.withClaim(new Claim(node, true)).with(node, Server::opened);
         };
     if (after != null) {
       add(node, step, after.withAgent(node, Agent::advance));
     }
-    if (step == Step.WRITE_NO_MARKS) {
-      // After the parameter is removed, the return ends by deleting the record.
-      State sent = send(new Write(node, agent.version(), Marks.NO_RECORD, false));
-      add(node, "sends a deletion", sent.withAgent(node, Agent::advance));
-    }
-    if (step == Step.READ_RECORD) {
-      // Any other outdated answer only leads to a write that is rejected.
-      add(
-          node,
-          "reads a state without the record in an election",
-          state.withAgent(node, Agent::advance));
-    }
   }
 
-  /** Keeps the marks only if a later step depends on them, which saves many states. */
-  private Agent readRecord(Agent agent) {
-    boolean needsMarks =
-        agent.steps().contains(Step.SAVE_FORMER_MARKS)
-            || !protocol.has(Guard.UNCHANGED_MARK_IS_WRITTEN);
-    return agent.withRecord(state.version(), needsMarks ? state.marks() : Marks.NO_RECORD);
+  private State promoteServer(Node node) {
+    return state
+        .with(node, it -> it.with(Mode.PRIMARY).withLead(true))
+        .with(node.other(), it -> it.withLead(false));
+  }
+
+  /** In a wrong order of steps, no run is identified yet. */
+  private Run runToRecord(Agent agent) {
+    return protocol.has(Guard.RUN_IS_IDENTIFIED_BEFORE_THE_POSITION) && agent.standby() != Run.NONE
+        ? agent.standby()
+        : Run.PRESENT;
   }
 
   private boolean isWaitingConfirmed(Server server) {
@@ -228,58 +263,53 @@ final class Moves {
   }
 
   private boolean hasFlushed(Node standby, Agent primary) {
-    return isStreamingTo(standby) && (state.server(standby).hasCommit() || !primary.awaitsCommit());
+    return isStreamingTo(standby)
+        && !state.server(standby.other()).isAhead()
+        && (state.server(standby).hasCommit() || !primary.sawCommit());
   }
 
-  private static Agent saveFormerMarks(Node node, Agent agent) {
-    Write writeBack = new Write(node, agent.version(), agent.marks(), false);
-    return agent
-        .withRecord(Version.NONE, Marks.NO_RECORD)
-        .withWriteBack(agent.version() == Version.NONE ? null : writeBack);
-  }
-
-  private State sendMark(Node node, Agent agent) {
-    Marks marks = Marks.only(node.other());
-    boolean isSkipped =
-        agent.version() == Version.NONE
-            || (agent.marks() == marks && !protocol.has(Guard.UNCHANGED_MARK_IS_WRITTEN));
-    return isSkipped
+  private State sendAbsence(Node node) {
+    Entry entry = new Entry(node, Run.NONE, state.server(node).hasCommit(), false);
+    return entry.equals(state.entry()) && !protocol.has(Guard.UNCHANGED_RECORD_IS_WRITTEN)
         ? state.withAgent(node, Agent::advance)
-        : send(new Write(node, agent.version(), marks, false));
+        : send(node, entry);
   }
 
-  private State send(Write write) {
-    return canEverApply(write) ? state.withWrite(write) : state;
+  /** The agent forgets what it has sent, which saves many states. */
+  private State send(Node node, Entry entry) {
+    Write write = new Write(node, state.server(node).agent().version(), entry, false);
+    State sent = canEverApply(write) ? state.withWrite(write) : state;
+    return sent.withAgent(node, it -> it.withPosition(false).with(Run.NONE));
   }
 
   private boolean canEverApply(Write write) {
-    return write.version() != Version.FORMER || !protocol.has(Guard.VERSION_CHECK);
+    return write.version() == Version.PRESENT || !protocol.has(Guard.VERSION_CHECK);
   }
 
   private void addArrival(Write write) {
     if (!write.isAdmitted()) {
-      if (mayWrite(write.writer()) || !protocol.has(Guard.ROLE_CHECK)) {
+      if (isAdmissible(write)) {
         add(write, "is admitted by the leader", state.withWrite(write.admitted()));
       }
-    } else if (write.version() == state.version() || !protocol.has(Guard.VERSION_CHECK)) {
-      State applied = replaceRecord(write.marks());
-      add(write, "is dropped in an election", state.withWrite(null));
-      add(write, "is applied, but not confirmed", applied);
-      if (isAwaited(write)) {
-        add(
-            write,
-            "is applied and confirmed",
-            applied.withAgent(
-                write.writer(), it -> it.withRecord(applied.version(), it.marks()).advance()));
-      }
+      return;
+    }
+    State applied = replaceRecord(write.entry());
+    add(write, "is dropped in an election", state.withWrite(null));
+    add(write, "is applied, but not confirmed", applied);
+    if (isAwaited(write)) {
+      add(write, "is applied and confirmed", applied.withAgent(write.writer(), Agent::advance));
     }
   }
 
-  private boolean mayWrite(Node node) {
-    return new Claim(node, true).equals(state.claim())
-        || (state.isClaimedBy(node) && !state.marks().includes(node));
+  private boolean isAdmissible(Write write) {
+    boolean isPrevented =
+        state.isInMaintenance()
+            && write.entry().admitsOthersThan(state.entry())
+            && protocol.has(Guard.MAINTENANCE_PREVENTS_ELIGIBILITY);
+    return !isPrevented && (state.isClaimedBy(write.writer()) || !protocol.has(Guard.ROLE_CHECK));
   }
 
+  /** The answer to an earlier operation's write confirms nothing to this one. */
   private boolean isAwaited(Write write) {
     Agent agent = state.server(write.writer()).agent();
     return !agent.isIdle()
@@ -287,20 +317,13 @@ final class Moves {
         && agent.version() == write.version();
   }
 
-  /** Returns the state with other marks, and with a version that nobody has read. */
-  private State replaceRecord(Marks marks) {
+  /** Returns the state with another record, and with a version that nobody has read. */
+  private State replaceRecord(Entry entry) {
     Write repeated = state.write() == null ? null : state.write().afterChange();
     return state
-        .with(marks)
-        .withAgent(Node.A, this::outdate)
-        .withAgent(Node.B, this::outdate)
+        .with(entry)
+        .withAgent(Node.A, it -> it.with(Version.FORMER))
+        .withAgent(Node.B, it -> it.with(Version.FORMER))
         .withWrite(repeated != null && canEverApply(repeated) ? repeated : null);
-  }
-
-  private Agent outdate(Agent agent) {
-    Agent outdated = agent.withRecord(agent.version().afterChange(), agent.marks());
-    boolean isWriteBackFutile =
-        protocol.has(Guard.WRITE_BACK_NAMES_PROMOTION) && protocol.has(Guard.VERSION_CHECK);
-    return isWriteBackFutile ? outdated.withWriteBack(null) : outdated;
   }
 }

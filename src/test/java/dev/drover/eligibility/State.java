@@ -1,5 +1,6 @@
 package dev.drover.eligibility;
 
+import dev.drover.eligibility.Entry.Run;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -10,21 +11,25 @@ import org.jspecify.annotations.Nullable;
  * @param claim the instance that the cluster has promoted or begun to promote, if any
  * @param write a write that was sent, and can arrive at any time or never. Only one write can
  *     succeed for each version, so the search lets each replace the former, which is then lost.
+ * @param isInMaintenance whether the primary is in maintenance or unmanaged
  */
 record State(
     Server a,
     Server b,
-    Marks marks,
+    Entry entry,
     @Nullable Claim claim,
     @Nullable Write write,
+    boolean isInMaintenance,
     boolean isAcknowledged) {
+  static final Entry FIRST_ENTRY = new Entry(Node.A, Run.PRESENT, false, false);
   static final State INITIAL =
       new State(
-          Server.NEW.with(Server.Mode.PRIMARY),
+          Server.NEW.with(Server.Mode.PRIMARY).opened(),
           Server.NEW,
-          Marks.NO_RECORD,
+          FIRST_ENTRY,
           new Claim(Node.A, true),
           null,
+          false,
           false);
 
   enum Node {
@@ -36,53 +41,35 @@ record State(
     }
   }
 
-  /** The nodes that the record of eligibility marks as not eligible. */
-  enum Marks {
-    NO_RECORD,
-    NOBODY,
-    ONLY_A,
-    ONLY_B,
-    BOTH;
-
-    static Marks only(Node node) {
-      return node == Node.A ? ONLY_A : ONLY_B;
-    }
-
-    boolean includes(Node node) {
-      return this == BOTH || this == only(node);
-    }
-  }
-
   /** A version that was read. No version of a record repeats, so all former ones are alike. */
   enum Version {
-    NONE,
     PRESENT,
-    FORMER;
-
-    Version afterChange() {
-      return this == PRESENT ? FORMER : this;
-    }
+    FORMER
   }
 
   record Claim(Node node, boolean isPromoted) {}
 
   /**
-   * A request to replace the marks.
+   * A request to replace the record.
    *
    * @param isAdmitted whether a leader has checked the writer's role; the log checks the version
    */
-  record Write(Node writer, Version version, Marks marks, boolean isAdmitted) {
+  record Write(Node writer, Version version, Entry entry, boolean isAdmitted) {
     Write admitted() {
-      return new Write(writer, version, marks, true);
+      return new Write(writer, version, entry, true);
     }
 
     Write afterChange() {
-      return new Write(writer, version.afterChange(), marks, isAdmitted);
+      return new Write(writer, Version.FORMER, entry, isAdmitted);
+    }
+
+    Write afterRestartOf(Node node) {
+      return new Write(writer, version, entry.afterRestartOf(node), isAdmitted);
     }
 
     @Override
     public String toString() {
-      return writer + "'s write of " + marks;
+      return "write of " + entry;
     }
   }
 
@@ -90,25 +77,17 @@ record State(
     return node == Node.A ? a : b;
   }
 
-  Version version() {
-    return marks == Marks.NO_RECORD ? Version.NONE : Version.PRESENT;
-  }
-
   boolean isClaimedBy(Node node) {
     return claim != null && claim.node() == node;
   }
 
-  /** Whether the node runs the cluster's primary, to which the standby connects. */
+  /** Whether the node runs the cluster's primary, to which the standby and clients connect. */
   boolean leadsReplication(Node node) {
-    return isClaimedBy(node) && server(node).isPrimary();
+    return isClaimedBy(node) && server(node).isPrimary() && server(node).isOpen();
   }
 
-  /** Whether the client has lost its connection, so that nothing is promised about the commit. */
-  boolean isCommitAbandoned() {
-    return !isAcknowledged
-        && (a.hasCommit() || b.hasCommit())
-        && a.commit() != Server.Commit.PENDING
-        && b.commit() != Server.Commit.PENDING;
+  boolean isCommitStored() {
+    return a.hasCommit() || b.hasCommit();
   }
 
   boolean hasLostCommit() {
@@ -118,29 +97,40 @@ record State(
         && !server(claim.node()).hasCommit();
   }
 
+  /** Returns the state after a server has drawn a new name. */
+  State withNewRunOf(Node node) {
+    return with(entry.afterRestartOf(node))
+        .withWrite(write == null ? null : write.afterRestartOf(node))
+        .withAgent(node.other(), it -> it.with(it.standby().afterRestart()));
+  }
+
   State with(Node node, UnaryOperator<Server> change) {
     return node == Node.A
-        ? new State(change.apply(a), b, marks, claim, write, isAcknowledged)
-        : new State(a, change.apply(b), marks, claim, write, isAcknowledged);
+        ? new State(change.apply(a), b, entry, claim, write, isInMaintenance, isAcknowledged)
+        : new State(a, change.apply(b), entry, claim, write, isInMaintenance, isAcknowledged);
   }
 
   State withAgent(Node node, UnaryOperator<Agent> change) {
     return with(node, server -> server.with(change.apply(server.agent())));
   }
 
-  State with(Marks changed) {
-    return new State(a, b, changed, claim, write, isAcknowledged);
+  State with(Entry changed) {
+    return new State(a, b, changed, claim, write, isInMaintenance, isAcknowledged);
   }
 
   State withClaim(@Nullable Claim changed) {
-    return new State(a, b, marks, changed, write, isAcknowledged);
+    return new State(a, b, entry, changed, write, isInMaintenance, isAcknowledged);
   }
 
   State withWrite(@Nullable Write changed) {
-    return new State(a, b, marks, claim, changed, isAcknowledged);
+    return new State(a, b, entry, claim, changed, isInMaintenance, isAcknowledged);
+  }
+
+  State withMaintenance(boolean isOn) {
+    return new State(a, b, entry, claim, write, isOn, isAcknowledged);
   }
 
   State acknowledged() {
-    return new State(a, b, marks, claim, write, true);
+    return new State(a, b, entry, claim, write, isInMaintenance, true);
   }
 }
