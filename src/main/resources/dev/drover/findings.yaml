@@ -466,14 +466,44 @@ Health:
 
 Handover:
   signer-without-handover:
+    severity: [danger]
     see: docs/validator.md
     text: |-
       A resource looks like the signer of a blockchain, but has no handover, so it
       can sign twice after a move. Its name or unit has a word such as
       `validator`, `signer` or `peer`, or it has the option
-      `x-drover-other-signer-exit-codes`. Suppress this warning if the resource
+      `x-drover-other-signer-exit-codes`. Suppress this finding if the resource
       signs nothing, or if all machines use one record of signatures, such as that
       of a remote signer.
+  signer-without-key-check:
+    severity: [danger]
+    see: docs/validator.md
+    text: |-
+      A signer of ICON or CometBFT lacks `x-drover-validator-address` or
+      `x-drover-follower-key-file`, so a follower with a copy of its key can sign
+      beside it. Set both, or `x-drover-remote-signer: true` if a remote signer
+      keeps the record of signatures.
+  signer-without-data-directory:
+    severity: [danger]
+    see: docs/validator.md
+    text: |-
+      A signer of ICON or CometBFT lacks `x-drover-data-directory`, so nothing shows
+      that its follower keeps the signer's database current. On an old database, it
+      signs old heights again. Set the option. Role commands do not need it.
+  signer-without-watermark:
+    severity: [danger]
+    see: docs/ethereum.md
+    text: |-
+      A signer of Ethereum lacks `x-drover-watermark-program`, and only a watermark
+      prevents a vote that surrounds an earlier one. Add it to the unit and set the
+      option, or set `x-drover-remote-signer: true` if a remote signer keeps the
+      record of signatures.
+  watermark-not-in-unit:
+    severity: [danger]
+    see: docs/ethereum.md
+    text: |-
+      No start command of a signer's unit names its `x-drover-watermark-program`.
+      Correct the unit on each node. If a script runs that program, name the script.
   handover-margin-invalid:
     severity: [broken]
     see: docs/validator.md

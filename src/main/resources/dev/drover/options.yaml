@@ -444,6 +444,30 @@ resource:
     meaning: >-
       For a signer with `x-drover-validator-address`: the absolute path of its follower's key file. The follower does not
       start while that file is missing or empty, or contains the address.
+  x-drover-remote-signer:
+    type: boolean
+    default: "false"
+    applies: signer
+    instead: "set it on the signer, beside `x-drover-handover-margin`"
+    meaning: >-
+      For a signer: states that a remote signer holds its key, and keeps one record of signatures for all machines. It then
+      needs no address, key file or watermark, and its follower may report the same key.
+  x-drover-watermark-program:
+    type: text
+    applies: signer
+    protects: true
+    instead: "set it on the signer, beside `x-drover-handover-margin`"
+    meaning: >-
+      For a signer of Ethereum: the absolute path of the program with which its unit writes the watermark. A node whose unit
+      does not run that program is not ready for the signer.
+  x-drover-data-directory:
+    type: text
+    applies: signer
+    protects: true
+    instead: "set it on the signer, beside `x-drover-handover-margin`"
+    meaning: >-
+      For a signer of ICON or CometBFT: the directory of its database, by its path on the nodes. That is goloop's `--node_dir`,
+      or the directory that contains CometBFT's `blockstore.db`. A follower's blocks count only while it has that database open.
   x-drover-answers-at:
     type: text
     meaning: >-

@@ -154,6 +154,36 @@ Signers:
       The signer's client reports another key than `x-drover-validator-address`.
       Either the validator is not signing, or that option is wrong, and protects
       nothing.
+  follower-shares-key:
+    see: docs/validator.md
+    text: |-
+      A follower reports the same key as its signer, so both may be signing. Nothing
+      is stopped until `x-drover-validator-address` names that key. If a remote
+      signer keeps the record of signatures, set `x-drover-remote-signer: true`.
+  signer-without-handover:
+    see: docs/validator.md
+    text: |-
+      A resource looks like a signer, but has no handover, so it can sign twice
+      after a move. Add the handover, or suppress the finding of the same name if
+      the resource signs nothing.
+  signer-without-key-check:
+    see: docs/validator.md
+    text: |-
+      A signer of ICON or CometBFT does not name its address and its follower's key
+      file, or a remote signer. It still runs and fails over, but a follower with a
+      copy of its key would sign too. Adding the options restarts nothing.
+  signer-without-data-directory:
+    see: docs/validator.md
+    text: |-
+      A signer of ICON or CometBFT does not name the directory of its database. It
+      still runs and fails over, but a block in another database would end its
+      wait. Adding the option restarts nothing.
+  signer-without-watermark:
+    see: docs/ethereum.md
+    text: |-
+      A signer of Ethereum names neither the program that writes its watermark nor a
+      remote signer. It still runs and fails over, but without a watermark a vote
+      can surround an earlier one. Adding the option restarts nothing.
   handover-waiting:
     see: docs/validator.md
     text: |-

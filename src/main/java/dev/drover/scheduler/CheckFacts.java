@@ -35,6 +35,7 @@ import dev.drover.scheduler.facts.NodeTable.NodeEntry;
 import dev.drover.scheduler.facts.PrimitiveDefinition;
 import dev.drover.scheduler.placement.UtilizationFacts;
 import dev.drover.scheduler.resources.ScheduledResource;
+import dev.drover.scheduler.signer.SignerSetups;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -89,6 +90,7 @@ final class CheckFacts {
     all.addAgentsAndOperations();
     all.facts.addAll(UtilizationFacts.of(input, now, type -> true));
     all.facts.addAll(FencingCheckFacts.of(state, input, now));
+    all.facts.addAll(SignerSetups.in(state.configuration()));
     all.facts.addAll(DiskCheckFacts.of(all.facts));
     state.configuration().nodes().forEach(all::addOverrides);
     all.addLocationConditions();

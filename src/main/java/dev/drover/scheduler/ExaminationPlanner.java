@@ -6,6 +6,7 @@ import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.ExaminationScope;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.Secrets;
+import dev.drover.model.config.SignerOptions;
 import dev.drover.model.fact.ConfiguredAgent;
 import dev.drover.model.fact.ExaminationKind;
 import dev.drover.model.plan.Examination;
@@ -164,7 +165,7 @@ public final class ExaminationPlanner {
                           kind,
                           primitive,
                           kind == ExaminationKind.COMPOSE ? parameters : Map.of(),
-                          Map.of())));
+                          watermarkOf(primitive))));
     }
     if (primitive.agent().standard().equals("ocf")
         && (isIdle || scopeOf(primitive) == ExaminationScope.ALWAYS)) {
@@ -190,6 +191,11 @@ public final class ExaminationPlanner {
       }
     }
     return all;
+  }
+
+  private static Map<String, String> watermarkOf(PrimitiveDefinition primitive) {
+    String program = primitive.options().getOrDefault(SignerOptions.WATERMARK_PROGRAM, "");
+    return program.isEmpty() ? Map.of() : Map.of(SignerOptions.WATERMARK_PROGRAM, program);
   }
 
   private static Optional<ExaminationKind> kindOfFiles(AgentId agent) {

@@ -86,9 +86,11 @@ public record Suppression(
   }
 
   boolean covers(Finding finding) {
-    return hasReason()
-        && check.equals(finding.check())
-        && (subjects.isEmpty() || subjects.contains(finding.subject()));
+    return covers(finding.check(), finding.subject());
+  }
+
+  boolean covers(String id, String subject) {
+    return hasReason() && check.equals(id) && (subjects.isEmpty() || subjects.contains(subject));
   }
 
   /** Returns a finding about this suppression itself. */

@@ -3,6 +3,7 @@ package dev.drover.analysis.diagnosis;
 import dev.drover.analysis.observation.ClusterObservation;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.NaturalOrder;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.ClusterAssessment.NodeProblem;
@@ -10,6 +11,8 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.ProblemText;
 import dev.drover.model.problem.RemedyKind;
+import dev.drover.scheduler.signer.SignerSetups;
+import dev.drover.verification.SignerChecks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,16 +39,19 @@ final class ConcludedProblems {
     assessment = observation.decision().assessment();
     resources =
         assessment.allResources().map(ResourceAssessment::baseName).collect(Collectors.toSet());
+    Configuration configuration = observation.state().configuration();
     List<Object> facts =
         Stream.of(
                 new NodeObservations(observation).toFacts(),
                 new ResourceObservations(observation).toFacts(),
-                new FailureObservations(observation).toFacts())
+                new FailureObservations(observation).toFacts(),
+                List.<Object>copyOf(SignerSetups.in(configuration)))
             .flatMap(List::stream)
             .distinct()
             .toList();
     problems =
         observation.problemRules().apply(facts).stream()
+            .filter(each -> !SignerChecks.isSuppressed(each, configuration, observation.now()))
             .sorted(Comparator.comparing(ClusterProblem::cause))
             .toList();
   }

@@ -7,13 +7,17 @@ import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.signer.KeyEndpoint;
+import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NameList;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.ReportedKeys;
 import dev.drover.model.status.SignerConflict;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Finds clients that have the validator's key and must not, and signers that lack it. */
 public final class KeyProblems extends ProblemSearch {
@@ -26,12 +30,42 @@ public final class KeyProblems extends ProblemSearch {
     SignerConflict.underPresentNames(state).stream()
         .filter(conflict -> state.configuration().findResource(conflict.resource()).isPresent())
         .forEach(this::addConflict);
-    for (KeyEndpoint endpoint : KeyEndpoint.in(state.configuration())) {
-      state.status().nodes().stream()
-          .filter(NodeState::belongsToCluster)
-          .forEach(node -> addAnswers(endpoint, node));
+    List<KeyEndpoint> endpoints = KeyEndpoint.in(state.configuration());
+    for (KeyEndpoint endpoint : endpoints) {
+      Set<String> signerKeys = findSignerKeys(endpoint.signer(), endpoints);
+      for (NodeState node : state.status().nodes()) {
+        if (node.belongsToCluster()) {
+          addAnswers(endpoint, node);
+          node.get(NodeFlag.FOLLOWER_KEYS, ReportedKeys.NONE)
+              .at(endpoint.name())
+              .filter(signerKeys::contains)
+              .ifPresent(address -> addSharedKey(endpoint.signer(), node, address));
+        }
+      }
     }
     return problems;
+  }
+
+  /** The signer may answer at another port than its follower. */
+  private Set<String> findSignerKeys(SignerConfig signer, List<KeyEndpoint> endpoints) {
+    Set<String> addresses = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    for (NodeState node : observation.state().status().nodes()) {
+      ReportedKeys reported = node.get(NodeFlag.SIGNER_KEYS, ReportedKeys.NONE);
+      endpoints.stream()
+          .filter(endpoint -> endpoint.signer().equals(signer))
+          .forEach(endpoint -> reported.at(endpoint.name()).ifPresent(addresses::add));
+    }
+    return addresses;
+  }
+
+  /** Nothing is stopped, because a stored cluster may use a remote signer without stating it. */
+  private void addSharedKey(SignerConfig signer, NodeState node, String address) {
+    error(
+        ProblemId.FOLLOWER_SHARES_KEY,
+        signer.resource(),
+        "The follower on %s reports the same key as %s (%s), so the validator may be signing twice"
+            .formatted(node.name(), signer.resource(), address),
+        RemedyKind.NAME_SHARED_KEY.of(signer.resource(), address));
   }
 
   private void addConflict(SignerConflict conflict) {

@@ -76,7 +76,7 @@ final class ImportCommand implements Callable<Integer> {
   @Option(
       names = "--force",
       description =
-          "Accept a CIB of a stopped cluster, nodes that do not run Drover yet or have rebooted since the export, SBD, DLM, and unknown agents and parameters.")
+          "Accept a CIB of a stopped cluster, nodes that do not run Drover yet or have rebooted since the export, SBD, DLM, unknown agents and parameters, and signers that lack a protection.")
   private boolean isForced;
 
   @Mixin private MigrationCheck check = new MigrationCheck();

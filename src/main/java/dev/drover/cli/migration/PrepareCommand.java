@@ -24,6 +24,7 @@ import dev.drover.setup.pacemaker.PacemakerVariables;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
+import dev.drover.verification.SignerChecks;
 import dev.drover.verification.Verification;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -142,9 +143,11 @@ final class PrepareCommand implements Callable<Integer> {
     ClusterFileReader.readStored(clusterFile, "the cluster file of " + cibFile, mistake -> {});
     Verification found = check.run(export, err, nodes.voters());
     List<Finding> toChange =
-        isForced
-            ? found.select(Severity.BLOCKS_CHANGE, Severity.BLOCKS_MIGRATION, Severity.BROKEN)
-            : found.select(Severity.BLOCKS_CHANGE, Severity.BROKEN);
+        new ArrayList<>(
+            isForced
+                ? found.select(Severity.BLOCKS_CHANGE, Severity.BLOCKS_MIGRATION, Severity.BROKEN)
+                : found.select(Severity.BLOCKS_CHANGE, Severity.BROKEN));
+    found.findings().stream().filter(SignerChecks::haveFound).forEach(toChange::add);
     Path folder = outputFolder == null ? Path.of(name) : outputFolder;
     List<String> differences = new ArrayList<>(corosync.differences());
     if (!corosync.witnessHost().isEmpty()) {
@@ -171,7 +174,9 @@ final class PrepareCommand implements Callable<Integer> {
     printFindings(
         "Other findings of `drover cluster verify` (until the import, add `-f %s` to their commands)"
             .formatted(folder.resolve(CLUSTER_FILE)),
-        found.select(Severity.DANGER, Severity.WARNING, Severity.ADVICE));
+        found.select(Severity.DANGER, Severity.WARNING, Severity.ADVICE).stream()
+            .filter(finding -> !toChange.contains(finding))
+            .toList());
     if (!isForced) {
       MigrationCheck.requireNoBlockers(found);
     }

@@ -1,7 +1,9 @@
 package dev.drover.cli.starter;
 
+import dev.drover.cli.common.UsageException;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -12,9 +14,11 @@ import picocli.CommandLine.Option;
       "Write a starter for a validator of Ethereum.",
       "The default ports are those of Lodestar."
     },
-    footer = "  drover config init ethereum --output-dir ./ethereum" + StarterCommand.EXAMPLE_PAIR)
+    footer = "  drover config init ethereum --output-dir ./ethereum --watermark-program /usr/local/bin/write-watermark" + StarterCommand.EXAMPLE_PAIR)
 final class EthereumStarterCommand extends StarterCommand {
   private static final long MAINNET_GENESIS = 1_606_824_023;
+  private static final String WATERMARK = "--watermark-program";
+  private static final String REMOTE_SIGNER = "--remote-signer";
 
   @Option(
       names = "--unit",
@@ -53,6 +57,19 @@ final class EthereumStarterCommand extends StarterCommand {
           "The time in the beacon node's /eth/v1/beacon/genesis (default: that of the main network).")
   private long genesisTime = MAINNET_GENESIS;
 
+  @Option(
+      names = WATERMARK,
+      paramLabel = "PATH",
+      description =
+          "The program with which the validator's unit writes its watermark before each start. Required without --remote-signer.")
+  private @Nullable String watermarkProgram;
+
+  @Option(
+      names = REMOTE_SIGNER,
+      description =
+          "State that a remote signer holds the keys, and keeps one record of signatures for all machines.")
+  private boolean hasRemoteSigner;
+
   @Override
   Starter createStarter() {
     ServiceUnit validator = ServiceUnit.parse("--unit", unitName);
@@ -74,6 +91,7 @@ final class EthereumStarterCommand extends StarterCommand {
                 OptionValues.localUrl("--beacon-port", beaconPort, "/eth/v1/beacon/headers/head"))
             .put("check-url", OptionValues.localUrl("--metrics-port", metricsPort, "/metrics"))
             .put("genesis-time", String.valueOf(genesisTime));
+    addProtection(values);
     // The handover adds seven minutes to each move. A beacon node whose check keeps failing first
     // gets one restart with its startup time of ten minutes, in which the validator is of no use.
     return new Starter(
@@ -85,10 +103,29 @@ final class EthereumStarterCommand extends StarterCommand {
             "Check that your network has the genesis time "
                 + genesisTime
                 + ", and epochs of 32 slots of 12 s.",
-            "Add the watermark to the unit, because only that prevents surround votes: see "
-                + manual("ethereum.md"),
+            describeProtection(),
             "Stop every other client that has the keys.",
             ServiceUnit.describeHandingOver(units)),
         "18min");
+  }
+
+  private void addProtection(TemplateValues values) {
+    if (watermarkProgram != null) {
+      values.put("watermark-program", OptionValues.absolutePath(WATERMARK, watermarkProgram));
+    } else if (!hasRemoteSigner) {
+      throw new UsageException(
+          "found no `%s`, expected the program that writes the watermark, which prevents surround votes; see %s%nhint: if a remote signer keeps the record of signatures, use `%s` instead"
+              .formatted(WATERMARK, manual("ethereum.md"), REMOTE_SIGNER));
+    }
+    if (hasRemoteSigner) {
+      values.setFlag("remote-signer");
+    }
+  }
+
+  private String describeProtection() {
+    return watermarkProgram == null
+        ? "Let both machines use the same remote signer."
+        : "On every node, let the unit run %s and import its watermark, or the file is rejected: see %s"
+            .formatted(watermarkProgram, manual("ethereum.md"));
   }
 }

@@ -10,6 +10,8 @@ import picocli.CommandLine.Option;
 
 /** Writes the starter for a validator that changes places with a follower. */
 abstract class ValidatorStarterCommand extends StarterCommand {
+  private static final String DATA_DIRECTORY = "--data-directory";
+
   @Option(
       names = "--unit",
       paramLabel = "NAME",
@@ -30,6 +32,14 @@ abstract class ValidatorStarterCommand extends StarterCommand {
       description = "An address that moves with the validator, if it needs one.")
   private @Nullable String address;
 
+  @Option(
+      names = DATA_DIRECTORY,
+      required = true,
+      paramLabel = "DIR",
+      description =
+          "The directory of the database that both clients use, by its path on the nodes: goloop's --node_dir, or the directory that contains CometBFT's blockstore.db.")
+  private String dataDirectory = "";
+
   @Mixin private AddressOptions addressOptions = new AddressOptions();
 
   @Mixin private ValidatorKeyOptions keyOptions = new ValidatorKeyOptions();
@@ -38,7 +48,9 @@ abstract class ValidatorStarterCommand extends StarterCommand {
   @Command(
       name = "icon",
       description = "Write a starter for a validator of ICON.",
-      footer = "  drover config init icon --output-dir ./icon" + EXAMPLE_PAIR)
+      footer = "  drover config init icon --output-dir ./icon --data-directory /var/lib/goloop"
+          + " --validator-address hx2f48b49ca5e8990fddea4d901dc22cd993322ee8 --follower-key-file /etc/goloop/follower.json"
+          + EXAMPLE_PAIR)
   static final class Icon extends ValidatorStarterCommand {
     @Option(
         names = "--rpc-port",
@@ -57,7 +69,7 @@ abstract class ValidatorStarterCommand extends StarterCommand {
   @Command(
       name = "cometbft",
       description = "Write a starter for a validator of a CometBFT chain.",
-      footer = "  drover config init cometbft --output-dir ./cometbft" + EXAMPLE_PAIR)
+      footer = "  drover config init cometbft --output-dir ./cometbft --data-directory /var/lib/cometbft/data --remote-signer" + EXAMPLE_PAIR)
   static final class CometBft extends ValidatorStarterCommand {
     @Option(
         names = "--rpc-port",
@@ -78,6 +90,7 @@ abstract class ValidatorStarterCommand extends StarterCommand {
     roles.add("--unit", unitName, "");
     roles.add("--follower-unit", followerName, "follower-");
     keyOptions.addTo(values, keyFormat);
+    values.put("data-directory", OptionValues.absolutePath(DATA_DIRECTORY, dataDirectory));
     List<String> preparations = new ArrayList<>();
     preparations.add(keyOptions.describePreparation());
     preparations.addAll(roles.describePreparations());

@@ -4,13 +4,17 @@ import dev.drover.controller.dispatch.EventLine;
 import dev.drover.model.signer.KeyEndpoint;
 import dev.drover.model.status.NameList;
 import dev.drover.model.status.NodeFlag;
+import dev.drover.model.status.ReportedKeys;
 import dev.drover.model.status.SignerConflict;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Records what follows from the key that answers at one endpoint of one node. */
 public final class LoadedKeyRecorder {
@@ -41,8 +45,19 @@ public final class LoadedKeyRecorder {
       return;
     }
     boolean isSigner = asked.kind() == KeyRespondent.Kind.SIGNER;
-    boolean hasKey = address.equalsIgnoreCase(endpoint.signer().key().address());
-    mark(NodeFlag.WRONG_KEYS, isSigner && !hasKey && endpoint.format().isAddress(address));
+    String validator = endpoint.signer().key().address();
+    boolean hasKey = address.equalsIgnoreCase(validator);
+    // The options may not name the validator's address, or a wrong one.
+    boolean isOtherKey = !hasKey && endpoint.format().isAddress(address);
+    boolean isFollower = asked.kind() == KeyRespondent.Kind.FOLLOWER;
+    note(NodeFlag.SIGNER_KEYS, isSigner && isOtherKey ? address : null);
+    note(NodeFlag.FOLLOWER_KEYS, isFollower && isOtherKey ? address : null);
+    if (validator.isEmpty()) {
+      List.of(NodeFlag.WRONG_KEYS, NodeFlag.UNREPORTED_KEYS, NodeFlag.UNMANAGED_KEYS)
+          .forEach(flag -> mark(flag, false));
+      return;
+    }
+    mark(NodeFlag.WRONG_KEYS, isSigner && isOtherKey);
     mark(
         NodeFlag.UNREPORTED_KEYS,
         asked.kind() != KeyRespondent.Kind.NOTHING
@@ -101,6 +116,22 @@ public final class LoadedKeyRecorder {
         .findFirst();
   }
 
+  /** Sets the endpoint's address in a flag. Endpoints of former configurations are dropped. */
+  private void note(NodeFlag<ReportedKeys> flag, @Nullable String address) {
+    ReportedKeys before =
+        controller.state().status().findNode(node).orElseThrow().get(flag, ReportedKeys.NONE);
+    if (before.at(endpoint.name()).equals(Optional.ofNullable(address))) {
+      return;
+    }
+    ReportedKeys after = before.with(endpoint.name(), address).limitedTo(endpointNames().toList());
+    controller.changeStatusWithoutPlanning(
+        status -> status.node(node).set(flag, after.equals(ReportedKeys.NONE) ? null : after), now);
+  }
+
+  private Stream<String> endpointNames() {
+    return KeyEndpoint.in(controller.state().configuration()).stream().map(KeyEndpoint::name);
+  }
+
   /** Adds the endpoint to a flag, or removes it. Endpoints of former configurations are dropped. */
   private void mark(NodeFlag<NameList> flag, boolean isMarked) {
     NameList before =
@@ -109,8 +140,7 @@ public final class LoadedKeyRecorder {
       return;
     }
     Set<String> names =
-        KeyEndpoint.in(controller.state().configuration()).stream()
-            .map(KeyEndpoint::name)
+        endpointNames()
             .filter(name -> name.equals(endpoint.name()) ? isMarked : before.contains(name))
             .collect(Collectors.toCollection(TreeSet::new));
     controller.changeStatusWithoutPlanning(

@@ -21,6 +21,7 @@ import dev.drover.format.DaemonThreads;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Secrets;
+import dev.drover.model.config.SignerOptions;
 import dev.drover.model.plan.Examination;
 import dev.drover.model.plan.ExaminationResult;
 import dev.drover.model.plan.ExaminationResult.Defect;
@@ -103,7 +104,7 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
       Examination examination, ProgramRunner programs, boolean isRequested) {
     try {
       return switch (examination.subject().kind()) {
-        case UNIT -> examineService(agentOf(examination), programs);
+        case UNIT -> examineService(examination, programs);
         case AGENT -> toResult(examineAgent(agentOf(examination)));
         case VALIDATION -> validate(callOf(examination), programs);
         case COMPOSE -> toResult(projects.examine(callOf(examination), programs, isRequested));
@@ -137,11 +138,15 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
     return ExaminationResult.of(defect.stream().toList());
   }
 
-  private ExaminationResult examineService(AgentId agent, ProgramRunner programs) {
+  private ExaminationResult examineService(Examination examination, ProgramRunner programs) {
+    AgentId agent = agentOf(examination);
     if (agent.standard().equals("service") && Files.isRegularFile(fileOf(agent))) {
       return toResult(examineAgent(agent));
     }
-    return new UnitExaminer(programs).examine(UnitName.complete(agent.type()));
+    return new UnitExaminer(programs)
+        .examine(
+            UnitName.complete(agent.type()),
+            examination.options().get(SignerOptions.WATERMARK_PROGRAM));
   }
 
   private Optional<Defect> examineAgent(AgentId agent) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds out whether systemd could start a unit, without starting it. Its methods block. */
 public final class UnitExaminer {
@@ -41,8 +42,12 @@ public final class UnitExaminer {
     this.programs = programs;
   }
 
-  /** Examines a unit, and the inactive units that it requires directly. */
-  public ExaminationResult examine(String name) {
+  /**
+   * Examines a unit, and the inactive units that it requires directly.
+   *
+   * @param watermarkProgram what each start of a signer's unit must run; null for other units
+   */
+  public ExaminationResult examine(String name, @Nullable String watermarkProgram) {
     List<UnitRequirements> answer = show(List.of(name));
     if (answer.isEmpty()) {
       return ExaminationResult.failed("systemd gives no answer about `%s`".formatted(name));
@@ -55,6 +60,14 @@ public final class UnitExaminer {
             ? new UnitTrial(programs, unit).run()
             : ExaminationResult.PASSED;
     defects.addAll(trial.defects());
+    if (watermarkProgram != null
+        && unit.value("LoadState").equals("loaded")
+        && !unit.startsOnlyWith(watermarkProgram)) {
+      defects.add(
+          Defect.of(
+              "the unit `%s` can start without its watermark, because no `ExecStartPre=` that must succeed runs `%s`"
+                  .formatted(name, watermarkProgram)));
+    }
     List<String> required =
         Stream.concat(unit.words("Requires").stream(), unit.words("BindsTo").stream()).toList();
     List<String> provided = new ArrayList<>(VOLATILE_DIRECTORIES);

@@ -104,6 +104,15 @@ final class UnitRequirements {
         .anyMatch(path::equals);
   }
 
+  /** Whether a command that must succeed names a program, at the latest the main command. */
+  boolean startsOnlyWith(String program) {
+    return COMMAND
+        .matcher(value("ExecStartPre") + value("ExecStart"))
+        .results()
+        .filter(command -> command.group(3).equals("no"))
+        .anyMatch(command -> (" " + command.group(2) + " ").contains(" " + program + " "));
+  }
+
   private static Stream<String> argumentsOf(MatchResult command) {
     return Stream.of(command.group(2).split("[ >=;]", -1)).skip(1);
   }

@@ -118,6 +118,11 @@ public record ReportedUnit(
         isGuarded);
   }
 
+  /** Whether a start command names a program by this path. */
+  public boolean runsAtStart(String program) {
+    return (startCommands + " ").contains(" " + program + " ");
+  }
+
   /** Leaves out the commands, which may contain secrets. */
   @Override
   public String toString() {

@@ -46,6 +46,24 @@ public enum RemedyKind {
   CORRECT_SIGNER_KEY(
       "correct x-drover-validator-address, or the client's key file before a restart",
       "drover resource restart %1$s"),
+  NAME_SHARED_KEY(
+      "if a remote signer keeps the record, set x-drover-remote-signer=true; otherwise name the address, which stops that follower",
+      "drover resource meta %1$s x-drover-validator-address=%2$s"),
+  ADD_HANDOVER(
+      "add the handover to the cluster file as docs/validator.md shows; if %1$s signs nothing, give it x-suppress-signer-without-handover with that reason",
+      "drover config apply cluster.yaml"),
+  ADD_KEY_OPTIONS(
+      "name the address and the follower's key file; if a remote signer keeps the record, set x-drover-remote-signer=true instead",
+      "drover resource meta %1$s x-drover-validator-address=KEY_ADDRESS x-drover-follower-key-file=FILE"),
+  ADD_FOLLOWER_KEY_FILE(
+      "name the follower's own key file, by its path on the nodes",
+      "drover resource meta %1$s x-drover-follower-key-file=FILE"),
+  ADD_DATA_DIRECTORY(
+      "name goloop's --node_dir, or the directory that contains CometBFT's blockstore.db, by its path on the nodes",
+      "drover resource meta %1$s x-drover-data-directory=DIRECTORY"),
+  ADD_WATERMARK(
+      "let its unit write a watermark as docs/ethereum.md shows, and name that program; if a remote signer keeps the record, set x-drover-remote-signer=true instead",
+      "drover resource meta %1$s x-drover-watermark-program=FILE"),
   RESTART_OR_DISABLE_MONITOR(
       "if it should exit, give it `monitor: {interval: 10s, enabled: false}`; otherwise repair and restart it",
       "drover resource restart %1$s"),

@@ -21,12 +21,12 @@ public record KeyEndpoint(
     SignerConfig signer, List<String> clients, KeyFormat format, CheckConfig request) {
   private static final Pattern PORT = Pattern.compile("\\w+://[^/?#]*:(\\d+)(?:[/?#].*)?");
 
-  /** Returns the endpoints of all signers that have a valid address. */
+  /** Returns the endpoints of all signers whose clients must have different keys. */
   public static List<KeyEndpoint> in(Configuration configuration) {
     return SignerConfig.in(configuration).stream()
         .filter(
             signer ->
-                signer.key().isConfigured() && KeyMistake.find(signer, configuration).isEmpty())
+                !signer.hasRemoteSigner() && KeyMistake.find(signer, configuration).isEmpty())
         .flatMap(signer -> of(signer, configuration).stream())
         .toList();
   }

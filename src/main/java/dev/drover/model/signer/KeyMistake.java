@@ -2,6 +2,7 @@ package dev.drover.model.signer;
 
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.SignerOptions;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +17,13 @@ public record KeyMistake(String option, String expected) {
     ValidatorKey key = signer.key();
     if (!key.isConfigured()) {
       return Optional.empty();
+    }
+    if (signer.hasRemoteSigner()) {
+      return Optional.of(
+          new KeyMistake(
+              SignerOptions.REMOTE_SIGNER,
+              "the removal of `%s` and `%s`, because a remote signer gives both clients one address"
+                  .formatted(ValidatorKey.ADDRESS, ValidatorKey.FOLLOWER_FILE)));
     }
     if (key.address().isEmpty()) {
       return Optional.of(

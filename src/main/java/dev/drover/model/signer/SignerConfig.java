@@ -5,6 +5,7 @@ import dev.drover.model.CompoundDuration;
 import dev.drover.model.DurationParser;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
+import dev.drover.model.config.BlockTimeFormat;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ContainerConfig;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +30,9 @@ import java.util.stream.Stream;
  * @param attribute the node attribute with the time of a node's newest block
  * @param followers the primitives whose checks set that attribute, which may include the signer
  * @param key what the options say about the validator's key
+ * @param hasRemoteSigner whether the options state that a remote signer keeps the record
+ * @param watermarkProgram the program that writes the watermark before a start; may be empty
+ * @param dataDirectory the directory of the chain's database on each node; may be empty
  */
 public record SignerConfig(
     String resource,
@@ -35,7 +40,10 @@ public record SignerConfig(
     long marginMs,
     String attribute,
     List<String> followers,
-    ValidatorKey key) {
+    ValidatorKey key,
+    boolean hasRemoteSigner,
+    String watermarkProgram,
+    String dataDirectory) {
 
   /** The resource option that turns the handover on. */
   public static final String MARGIN = SignerOptions.HANDOVER_MARGIN;
@@ -91,7 +99,10 @@ public record SignerConfig(
             parseMargin(margin),
             attribute,
             followers,
-            ValidatorKey.in(options)));
+            ValidatorKey.in(options),
+            ValueParser.isTrue(options.getOrDefault(SignerOptions.REMOTE_SIGNER, "")),
+            options.getOrDefault(SignerOptions.WATERMARK_PROGRAM, ""),
+            options.getOrDefault(SignerOptions.DATA_DIRECTORY, "")));
   }
 
   /** Returns the role in which a primitive would sign, with or without a handover. */
@@ -121,6 +132,13 @@ public record SignerConfig(
         .flatMap(resource -> CheckConfig.in(SettingSet.combine(resource.meta())).stream())
         .filter(check -> check.readsBlockTime() && attribute.equals(check.attribute()))
         .toList();
+  }
+
+  /** Returns the chain that the first of those checks reads. */
+  public Optional<BlockTimeFormat> chainIn(Configuration configuration) {
+    return checksIn(configuration).stream()
+        .flatMap(check -> check.blockTimeFormat().stream())
+        .findFirst();
   }
 
   private static boolean hasMargin(List<SettingSet> sets) {

@@ -159,6 +159,12 @@ public record NodeFlag<T>(
   /** The flag with the endpoints at which a client has reported blocks, but reports no key. */
   public static final NodeFlag<NameList> UNREPORTED_KEYS = names("unreported-keys");
 
+  /** The flag with the addresses with which signers have last answered at their endpoints. */
+  public static final NodeFlag<ReportedKeys> SIGNER_KEYS = keys("signer-keys");
+
+  /** The same for followers. */
+  public static final NodeFlag<ReportedKeys> FOLLOWER_KEYS = keys("follower-keys");
+
   /** The flag with the faults that the node's examinations have found. */
   public static final NodeFlag<List<ExaminationFault>> FAILED_EXAMINATIONS =
       new NodeFlag<>("failed-examinations", ExaminationFault::parse, ExaminationFault::toFlag);
@@ -169,6 +175,10 @@ public record NodeFlag<T>(
 
   private static NodeFlag<NameList> names(String name) {
     return new NodeFlag<>(name, NameList::new, NameList::text);
+  }
+
+  private static NodeFlag<ReportedKeys> keys(String name) {
+    return new NodeFlag<>(name, ReportedKeys::parse, ReportedKeys::toFlag);
   }
 
   private static NodeFlag<Boolean> mark(String name) {

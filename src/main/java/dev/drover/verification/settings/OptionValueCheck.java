@@ -8,6 +8,7 @@ import dev.drover.model.DurationParser;
 import dev.drover.model.config.ClientEndpoint;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.config.SignerOptions;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.fact.Finding.Severity;
 import dev.drover.model.fact.ValueParser;
@@ -15,12 +16,14 @@ import dev.drover.model.fact.Voters;
 import dev.drover.model.guard.GuardedUnits;
 import dev.drover.model.signer.KeyMistake;
 import dev.drover.model.signer.OtherSignerCodes;
+import dev.drover.model.signer.PathMistake;
 import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.signer.ValidatorKey;
 import dev.drover.verification.settings.SettingPlace.Kind;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds values that a running cluster does not follow, although their option applies. */
 final class OptionValueCheck {
@@ -42,8 +45,10 @@ final class OptionValueCheck {
       case Configuration.NODE_TIMEOUT -> checkNodeTimeout(setting);
       case "priority" -> checkPriority(setting);
       case "remote-allow-migrate" -> checkGuestMigration(setting);
-      case ValidatorKey.ADDRESS, ValidatorKey.FOLLOWER_FILE ->
+      case ValidatorKey.ADDRESS, ValidatorKey.FOLLOWER_FILE, SignerOptions.REMOTE_SIGNER ->
           checkKey(setting).or(() -> checkUnconditional(setting));
+      case SignerOptions.WATERMARK_PROGRAM, SignerOptions.DATA_DIRECTORY ->
+          checkPath(setting).or(() -> checkUnconditional(setting));
       case OtherSignerCodes.OPTION -> checkExitCodes(setting);
       case ClientEndpoint.OPTION -> checkEndpoint(setting).or(() -> checkUnconditional(setting));
       case GuardedUnits.OPTION, SignerConfig.MARGIN, SignerConfig.ATTRIBUTE, "remote-node" ->
@@ -136,18 +141,31 @@ final class OptionValueCheck {
   }
 
   private Optional<Finding> checkKey(PlacedSetting setting) {
-    return SignerConfig.in(configuration).stream()
-        .filter(
-            signer ->
-                setting.place().receivers().anyMatch(each -> each.id().equals(signer.resource())))
+    return signersWith(setting)
         .flatMap(signer -> KeyMistake.find(signer, configuration).stream())
         .filter(mistake -> mistake.option().equals(setting.name()))
         .findFirst()
-        .map(
-            mistake ->
-                setting.lacksProtection(
-                    "`%s` needs %s".formatted(mistake.option(), mistake.expected()),
-                    "correct that, or remove the option"));
+        .map(mistake -> lacks(setting, mistake.expected()));
+  }
+
+  private Optional<Finding> checkPath(PlacedSetting setting) {
+    return signersWith(setting)
+        .flatMap(signer -> PathMistake.findAll(signer, configuration).stream())
+        .filter(mistake -> mistake.option().equals(setting.name()))
+        .findFirst()
+        .map(mistake -> lacks(setting, mistake.expected()));
+  }
+
+  private Stream<SignerConfig> signersWith(PlacedSetting setting) {
+    return SignerConfig.in(configuration).stream()
+        .filter(
+            signer ->
+                setting.place().receivers().anyMatch(each -> each.id().equals(signer.resource())));
+  }
+
+  private static Finding lacks(PlacedSetting setting, String expected) {
+    return setting.lacksProtection(
+        "`%s` needs %s".formatted(setting.name(), expected), "correct that, or remove the option");
   }
 
   private static Optional<Finding> checkEndpoint(PlacedSetting setting) {

@@ -37,6 +37,14 @@ resources:
       failure-timeout: 1h
       # One epoch of 384 s, in which a key votes once, and 12 s for the difference between the clocks.
       x-drover-handover-margin: 396s
+      %if watermark-program
+      # The unit runs this before each start, and imports its result. Only that prevents a vote which surrounds an earlier one.
+      x-drover-watermark-program: ${watermark-program}
+      %end
+      %if remote-signer
+      # A remote signer holds the keys, and keeps one record of signatures for all machines.
+      x-drover-remote-signer: true
+      %end
     checks:
       # A validator whose beacon node stays so far behind the other one gives way. The beacon node keeps running, to catch up.
       lag:

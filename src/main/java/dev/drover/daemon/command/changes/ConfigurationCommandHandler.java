@@ -18,7 +18,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.signer.HandoverCheck;
-import dev.drover.daemon.signer.ValidatorKeyCheck;
+import dev.drover.daemon.signer.SignerOptionsCheck;
 import dev.drover.format.yaml.ClusterFileWriter;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.MigrationPhase;
@@ -228,7 +228,7 @@ public final class ConfigurationCommandHandler {
         SafeToRunTwiceCheck.findProblem(next, request.state())
             .or(() -> RenamedPrimaryCheck.findProblem(next, request.state().configuration()))
             .or(() -> HandoverCheck.findProblem(next, request.state().configuration()))
-            .or(() -> ValidatorKeyCheck.findProblem(next, request.state().configuration()));
+            .or(() -> SignerOptionsCheck.findProblem(next, request.state().configuration()));
     if (problem.isPresent()) {
       throw new IllegalArgumentException(problem.get());
     }

@@ -11,6 +11,7 @@ import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
 import dev.drover.state.StopOption;
+import dev.drover.verification.SignerChecks;
 import java.util.List;
 import java.util.Set;
 
@@ -34,10 +35,7 @@ record DangerGuard(PreviewConfiguration command, Configuration before, Configura
 
   /** Whether the change needs the result of the checks, and must not add a danger. */
   boolean applies() {
-    // The dangers of a cluster that is imported from Pacemaker exist already.
-    boolean isImport =
-        before.resources().isEmpty() && MigrationPhase.of(after) == MigrationPhase.STARTED;
-    return !isUnconditional() && !command.file().isRestored() && !isImport;
+    return !isUnconditional() && !command.file().isRestored();
   }
 
   /** Returns the new dangers that reject the change. */
@@ -45,7 +43,13 @@ record DangerGuard(PreviewConfiguration command, Configuration before, Configura
     return dangers.stream()
         .filter(danger -> applies() && !OF_HARDWARE.contains(danger.check()))
         .filter(danger -> !(danger.check().equals(NO_DEVICE) && isBuiltByCommands()))
+        // The other dangers of an imported cluster exist already, and cost no stake.
+        .filter(danger -> !isImport() || SignerChecks.haveFound(danger))
         .toList();
+  }
+
+  private boolean isImport() {
+    return before.resources().isEmpty() && MigrationPhase.of(after) == MigrationPhase.STARTED;
   }
 
   /** Commands add devices and services one at a time. Only whole files ask for the own checks. */

@@ -11,11 +11,15 @@
     %end
     # On another node, it signs only after a block that was made this long after its end. The clocks must be more exact.
     x-drover-handover-margin: 5s
-    %if validator-address
+    # The follower's blocks count only while it has the database in this directory open.
+    x-drover-data-directory: ${data-directory}
+    %if remote-signer
+    # A remote signer holds the key, and keeps one record of signatures for all machines.
+    x-drover-remote-signer: true
+    %end
+    %unless remote-signer
     # Each node asks its client which key it has loaded. A follower with this one is stopped until a cleanup.
     x-drover-validator-address: ${validator-address}
-    %end
-    %if follower-key-file
     # The follower does not start while this file is missing, or names that address.
     x-drover-follower-key-file: ${follower-key-file}
     %end

@@ -2,13 +2,15 @@ package dev.drover.daemon.signer;
 
 import dev.drover.model.config.Configuration;
 import dev.drover.model.signer.KeyMistake;
+import dev.drover.model.signer.PathMistake;
 import dev.drover.model.signer.SignerConfig;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Rejects options about a validator's key that are invalid. */
-public final class ValidatorKeyCheck {
-  private ValidatorKeyCheck() {}
+/** Rejects options about a signer's key and paths that are invalid. */
+public final class SignerOptionsCheck {
+  private SignerOptionsCheck() {}
 
   /**
    * Checks what a change adds to the present configuration.
@@ -24,18 +26,18 @@ public final class ValidatorKeyCheck {
   }
 
   private static List<String> describeMistakes(Configuration configuration) {
-    return SignerConfig.in(configuration).stream()
-        .flatMap(
-            signer ->
-                KeyMistake.find(signer, configuration)
-                    .map(mistake -> describe(mistake, signer))
-                    .stream())
-        .toList();
+    List<String> mistakes = new ArrayList<>();
+    for (SignerConfig signer : SignerConfig.in(configuration)) {
+      KeyMistake.find(signer, configuration)
+          .ifPresent(each -> mistakes.add(describe(each.option(), signer, each.expected())));
+      PathMistake.findAll(signer, configuration)
+          .forEach(each -> mistakes.add(describe(each.option(), signer, each.expected())));
+    }
+    return mistakes;
   }
 
   /** Omits the value, which may be a private key by mistake. */
-  private static String describe(KeyMistake mistake, SignerConfig signer) {
-    return "found `%s` in `%s`, expected %s"
-        .formatted(mistake.option(), signer.resource(), mistake.expected());
+  private static String describe(String option, SignerConfig signer, String expected) {
+    return "found `%s` in `%s`, expected %s".formatted(option, signer.resource(), expected);
   }
 }

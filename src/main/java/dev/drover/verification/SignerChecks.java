@@ -1,0 +1,33 @@
+package dev.drover.verification;
+
+import dev.drover.model.config.Configuration;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.fact.Finding;
+import java.time.Instant;
+import java.util.Set;
+
+/** The checks that find a signer without one of its protections. */
+public final class SignerChecks {
+  private static final Set<String> IDS =
+      Set.of(
+          "signer-without-handover",
+          "signer-without-key-check",
+          "signer-without-data-directory",
+          "signer-without-watermark",
+          "watermark-not-in-unit");
+
+  private SignerChecks() {}
+
+  /** Whether a finding is one of theirs. Unlike other dangers, these reject a migration too. */
+  public static boolean haveFound(Finding finding) {
+    return IDS.contains(finding.check());
+  }
+
+  /** Whether a problem repeats a finding of theirs that the configuration suppresses. */
+  public static boolean isSuppressed(
+      ClusterProblem problem, Configuration configuration, Instant now) {
+    return IDS.contains(problem.id())
+        && Suppression.allOf(configuration, now).stream()
+            .anyMatch(suppression -> suppression.covers(problem.id(), problem.subject()));
+  }
+}
