@@ -9,8 +9,12 @@ resources:
     of:
       primitive: validator
       agent: systemd:validator
-      # Another instance is promoted only when it has a block that was made this long after the former one lost the role.
-      options: {x-drover-handover-margin: 5s}
+      options:
+        # Another instance is promoted only when it has a block that was made this long after the former one lost the role.
+        x-drover-handover-margin: 5s
+        # An instance starts with the key in this file, which must not be the validator's.
+        x-drover-follower-key-file: /etc/validator/unstaked.json
+        x-drover-validator-address: 2F48B49CA5E8990FDDEA4D901DC22CD993322EE8
       roles:
         promote: validator-identity set staked
         demote: validator-identity set unstaked

@@ -36,6 +36,11 @@ resources:
         options:
           # The peer starts on another machine only when that one has a block that was made this long after the peer's end.
           x-drover-handover-margin: 5s
+          # The citizen's blocks count only while it has the database in this directory open.
+          x-drover-data-directory: /var/lib/goloop
+          # The citizen does not start if its key file names the validator's address, and is stopped if it reports that address.
+          x-drover-validator-address: hx2f48b49ca5e8990fddea4d901dc22cd993322ee8
+          x-drover-follower-key-file: /etc/goloop/follower.json
           # Only Drover can start the unit: no other unit, no socket, and no `systemctl start`.
           x-drover-refuse-foreign-starts: true
         operations: {monitor: 1min}

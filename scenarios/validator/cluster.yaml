@@ -17,6 +17,9 @@ resources:
       priority: 10
       # On another node, it waits for a block that was produced at least this long after the old validator stopped.
       x-drover-handover-margin: 5s
+      x-drover-data-directory: /var/lib/goloop
+      x-drover-validator-address: hx2f48b49ca5e8990fddea4d901dc22cd993322ee8
+      x-drover-follower-key-file: /etc/goloop/follower.json
       x-drover-refuse-foreign-starts: true
     operations: {monitor: 10s, start: {timeout: 100s}, stop: {timeout: 100s}}
     checks:

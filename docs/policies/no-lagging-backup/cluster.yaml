@@ -35,6 +35,9 @@ resources:
         options:
           # The peer starts on another machine only when that one has a block that was made this long after the peer's end.
           x-drover-handover-margin: 5s
+          x-drover-data-directory: /var/lib/goloop
+          x-drover-validator-address: hx2f48b49ca5e8990fddea4d901dc22cd993322ee8
+          x-drover-follower-key-file: /etc/goloop/follower.json
           # More than the blocks of 15 s, because the nodes publish their heights at different times.
           x-max-lag: 30
         checks:

@@ -19,7 +19,7 @@ resources:
           interval: 5s
   - primitive: validator
     agent: systemd:validator
-    options: {x-drover-handover-margin: 8s, x-drover-refuse-foreign-starts: true}
+    options: {x-drover-handover-margin: 8s, x-drover-watermark-program: /usr/local/bin/write-watermark, x-drover-refuse-foreign-starts: true}
     checks:
       up: {http: "http://127.0.0.1:5064/metrics", interval: 5s}
   - primitive: fence-node1

@@ -12,7 +12,12 @@ resources:
       - {primitive: VIP1, agent: "ocf:heartbeat:IPaddr2", parameters: {ip: 192.0.2.11}, operations: {monitor: 10s}}
       - primitive: peerservice
         agent: systemd:peer
-        options: {x-drover-handover-margin: 5s, x-drover-validator-address: hx2f48b49ca5e8990fddea4d901dc22cd993322ee8, x-drover-refuse-foreign-starts: true}
+        options:
+          x-drover-handover-margin: 5s
+          x-drover-data-directory: /var/lib/goloop
+          x-drover-validator-address: hx2f48b49ca5e8990fddea4d901dc22cd993322ee8
+          x-drover-follower-key-file: /etc/goloop/follower.json
+          x-drover-refuse-foreign-starts: true
         checks:
           block: {http: "http://127.0.0.1:9000/api/v3", block-time: icon, advances-within: 30s, max-behind: 3min, interval: 5s}
   - group: Ctz

@@ -8,7 +8,7 @@ resources:
     of:
       primitive: validator
       agent: systemd:validator
-      options: {x-drover-handover-margin: 5s, x-drover-validator-address: 2f48b49ca5e8990fddea4d901dc22cd993322ee8}
+      options: {x-drover-handover-margin: 5s, x-drover-validator-address: 2f48b49ca5e8990fddea4d901dc22cd993322ee8, x-drover-follower-key-file: /etc/unstaked.json}
       roles: {promote: identity set staked, demote: identity set unstaked, query: identity role}
       checks:
         block: {http: "http://127.0.0.1:26657/status", block-time: cometbft, advances-within: 30s, max-behind: 3min, interval: 5s}

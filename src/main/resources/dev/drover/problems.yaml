@@ -160,6 +160,24 @@ Signers:
       A follower reports the same key as its signer, so both may be signing. Nothing
       is stopped until `x-drover-validator-address` names that key. If a remote
       signer keeps the record of signatures, set `x-drover-remote-signer: true`.
+  follower-database-differs:
+    see: docs/validator.md
+    text: |-
+      A follower does not have the database in `x-drover-data-directory` open. Its
+      blocks end no wait, so the signer cannot move to its node. Correct the option,
+      or the follower's directory.
+  signer-database-differs:
+    see: docs/validator.md
+    text: |-
+      A signer runs with a database outside `x-drover-data-directory`, which no
+      follower keeps current. Correct the option. If the signer's own directory is
+      wrong, first move it away, because that directory has its record of votes.
+  database-unconfirmed:
+    see: docs/validator.md
+    text: |-
+      A node cannot look at the open files of a signer or follower, for example
+      because the client runs in a virtual machine. Its blocks still count, so make
+      sure yourself that both clients use `x-drover-data-directory`.
   signer-without-handover:
     see: docs/validator.md
     text: |-

@@ -13,6 +13,7 @@ import dev.drover.executor.StartGuards;
 import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
 import dev.drover.executor.local.AutostartFinder;
+import dev.drover.executor.signer.DatabaseInspector;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
@@ -56,6 +57,8 @@ public interface DaemonEnvironment extends AutoCloseable {
   StartGuards startGuards();
 
   TimeoutAdvisor timeoutAdvisor();
+
+  DatabaseInspector databaseInspector();
 
   FenceAgent fenceAgent();
 

@@ -115,6 +115,7 @@ final class NodeRuntime implements AutoCloseable {
             resourceAgent,
             environment.unitWatch(),
             environment.timeoutAdvisor(),
+            environment.databaseInspector(),
             startRecords,
             new UnconfirmedActivationFiles(environment.runtimeFolder(), context),
             messageSender,

@@ -30,6 +30,7 @@ import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.local.PacemakerDetector;
+import dev.drover.executor.signer.DatabaseInspector;
 import dev.drover.executor.tools.AgentTools;
 import dev.drover.executor.tools.SystemToolLinks;
 import dev.drover.executor.tools.ToolRequestFolder;
@@ -162,6 +163,11 @@ public class SystemEnvironment implements DaemonEnvironment {
   @Override
   public TimeoutAdvisor timeoutAdvisor() {
     return executor.timeoutAdvisor(stopWithin);
+  }
+
+  @Override
+  public DatabaseInspector databaseInspector() {
+    return executor.databaseInspector();
   }
 
   @Override

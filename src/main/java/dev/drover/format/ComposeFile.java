@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -20,9 +21,11 @@ public final class ComposeFile {
       List.of("depends_on", "ipc", "links", "network_mode", "pid", "volumes_from");
 
   private final Map<?, ?> services;
+  private final Map<?, ?> volumes;
 
-  private ComposeFile(Map<?, ?> services) {
+  private ComposeFile(Map<?, ?> services, @Nullable Object volumes) {
     this.services = services;
+    this.volumes = volumes instanceof Map<?, ?> map ? map : Map.of();
   }
 
   /** Reads a file; empty if it is none. The cause is dropped, because it may quote a secret. */
@@ -30,7 +33,7 @@ public final class ComposeFile {
     try {
       Object root = new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
       return root instanceof Map<?, ?> file && file.get("services") instanceof Map<?, ?> services
-          ? Optional.of(new ComposeFile(services))
+          ? Optional.of(new ComposeFile(services, file.get("volumes")))
           : Optional.empty();
     } catch (YAMLException invalid) {
       return Optional.empty();
@@ -39,6 +42,21 @@ public final class ComposeFile {
 
   public boolean has(String service) {
     return services.containsKey(service);
+  }
+
+  /** Returns the settings of a service; empty if it is not printed. */
+  public Optional<Map<?, ?>> settingsOf(String service) {
+    return services.get(service) instanceof Map<?, ?> settings
+        ? Optional.of(settings)
+        : Optional.empty();
+  }
+
+  /** Returns the settings of a volume; empty if the project declares none with this key. */
+  public Optional<Map<?, ?>> volume(String key) {
+    if (!volumes.containsKey(key)) {
+      return Optional.empty();
+    }
+    return Optional.of(volumes.get(key) instanceof Map<?, ?> settings ? settings : Map.of());
   }
 
   /**

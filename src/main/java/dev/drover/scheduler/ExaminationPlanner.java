@@ -10,6 +10,8 @@ import dev.drover.model.config.SignerOptions;
 import dev.drover.model.fact.ConfiguredAgent;
 import dev.drover.model.fact.ExaminationKind;
 import dev.drover.model.plan.Examination;
+import dev.drover.model.signer.DataDirectory;
+import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ExaminationSubject;
@@ -60,7 +62,14 @@ public final class ExaminationPlanner {
   /** The primitives that may be active on any node. */
   private final Set<String> active = new HashSet<>();
 
+  /** The data directory of each signer that has one. */
+  private final Map<String, DataDirectory> dataDirectories = new HashMap<>();
+
   public ExaminationPlanner(ClusterState state, Instant now) {
+    for (SignerConfig signer : SignerConfig.in(state.configuration())) {
+      DataDirectory.of(signer, state.configuration())
+          .ifPresent(directory -> dataDirectories.put(signer.resource(), directory));
+    }
     settings = new PrimitiveSettings(state, now);
     ties = new ResourceTies(state.configuration());
     state.status().nodes().forEach(node -> active.addAll(rolesOn(node).keySet()));
@@ -152,7 +161,7 @@ public final class ExaminationPlanner {
     return ExaminationScope.of(primitive.agent(), primitive.options());
   }
 
-  private static List<Examination> listAll(
+  private List<Examination> listAll(
       PrimitiveDefinition primitive, Map<String, String> parameters, Role role, String node) {
     List<Examination> all = new ArrayList<>();
     boolean isIdle = role == Role.STOPPED;
@@ -166,6 +175,10 @@ public final class ExaminationPlanner {
                           primitive,
                           kind == ExaminationKind.COMPOSE ? parameters : Map.of(),
                           watermarkOf(primitive))));
+    }
+    DataDirectory directory = dataDirectories.get(primitive.name());
+    if (isIdle && directory != null) {
+      all.add(create(ExaminationKind.DATABASE, primitive, parameters, directory.toVariables()));
     }
     if (primitive.agent().standard().equals("ocf")
         && (isIdle || scopeOf(primitive) == ExaminationScope.ALWAYS)) {

@@ -19,6 +19,7 @@ import dev.drover.model.fact.ObservedOverdueOperation;
 import dev.drover.model.fact.ObservedResource;
 import dev.drover.model.fact.ObservedStop;
 import dev.drover.model.fact.ObservedWait;
+import dev.drover.model.fact.SignerSetup;
 import dev.drover.rules.RuleSession;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.StageNames;
@@ -82,6 +83,13 @@ class DiagnosisRulesTest {
             new ObservedFencing("a", "it is lost", "timeout")),
         finds("node-unfenced CONFIRM_FENCING", new ObservedDeparture("a", "web", true)),
         finds("node-unfenced START_DAEMON", new ObservedDeparture("a", "web", false)),
+        finds("signer-without-handover ADD_HANDOVER", SignerSetup.withoutHandover("web")),
+        finds("signer-without-key-check ADD_KEY_OPTIONS", signer("cometbft", "")),
+        finds("signer-without-key-check ADD_FOLLOWER_KEY_FILE", signer("icon", "address")),
+        finds("", signer("icon", "address keyFile follower directory")),
+        finds("signer-without-data-directory ADD_DATA_DIRECTORY", signer("icon", "remote follower")),
+        finds("signer-without-watermark ADD_WATERMARK", signer("ethereum", "follower")),
+        finds("", signer("ethereum", "watermark"), signer("ethereum", "remote")),
         finds("starts-at-boot RUN_COMMAND", new ObservedAutostart("web", "a", "true")),
         finds("resource-blocked REPAIR_BLOCKED", web("active blocked"), failure("monitor"), SICK),
         finds("resource-blocked STOP_AND_CLEAN_UP", web("active blocked"), failure("stop")),
@@ -204,6 +212,19 @@ class DiagnosisRulesTest {
         flags.contains("unmanaged"),
         flags.contains("promotable"),
         "");
+  }
+
+  private static Object signer(String chain, String flags) {
+    return new SignerSetup(
+        "web",
+        true,
+        chain,
+        flags.contains("follower"),
+        flags.contains("remote"),
+        flags.contains("address"),
+        flags.contains("keyFile"),
+        flags.contains("watermark") ? "/bin/mark" : "",
+        flags.contains("directory") ? "/data" : "");
   }
 
   private static Object mode(String attribute) {

@@ -67,6 +67,16 @@ class OptionOutcomesTest {
           "x-drover-validator-address", "onlyAFollowerWithTheKeyIsDetected",
           "x-drover-follower-key-file", "followerStartsOnlyWithAKeyFileOfItsOwn");
 
+  /** The tests of the further protections of signers, by their options. */
+  private static final Map<String, String> TESTS_OF_SIGNERS =
+      Map.of(
+          "x-drover-remote-signer",
+          "dev.drover.daemon.simulation.cases.ValidatorKeyTest#sharedKeyIsNoProblemWithARemoteSigner",
+          "x-drover-data-directory",
+          "dev.drover.daemon.simulation.cases.DataDirectoryTest#onlyTheOptionPreventsASecondVote",
+          "x-drover-watermark-program",
+          "dev.drover.executor.systemd.UnitExaminerTest#signerMustRunItsWatermarkBeforeItStarts");
+
   /** Only daemons carry switchovers out, so the option that they read has this test. */
   private static final String ENDPOINT_TEST =
       "dev.drover.daemon.simulation.cases.SwitchoverEndpointTest";
@@ -139,12 +149,14 @@ class OptionOutcomesTest {
   @Test
   void eachOptionHasATest() throws IOException, InputException, ClassNotFoundException {
     Set<String> tested = new HashSet<>(TESTS_OF_AGENT.keySet());
-    tested.addAll(TESTS_OF_KEYS.keySet());
-    tested.add(ClientEndpoint.OPTION);
+    Set<String> ofDaemons = new HashSet<>(TESTS_OF_KEYS.keySet());
+    ofDaemons.addAll(TESTS_OF_SIGNERS.keySet());
+    ofDaemons.add(ClientEndpoint.OPTION);
+    tested.addAll(ofDaemons);
     allTrials().forEach(trial -> tested.add(trial.option()));
     for (String cluster : CLUSTERS) {
       Stream<String> tried = trialsOf(cluster).stream().map(Trial::option);
-      assertThat(Stream.concat(tried, Stream.of(ClientEndpoint.OPTION)))
+      assertThat(Stream.concat(tried, ofDaemons.stream()))
           .as(cluster)
           .containsAll(optionsOf(cluster));
     }
@@ -163,6 +175,10 @@ class OptionOutcomesTest {
         .hasDeclaredMethods("serviceReturnsFromBehindAFirewall");
     assertThat(Class.forName(KEY_TEST))
         .hasDeclaredMethods(TESTS_OF_KEYS.values().toArray(String[]::new));
+    for (String test : TESTS_OF_SIGNERS.values()) {
+      String[] names = test.split("#", 2);
+      assertThat(Class.forName(names[0])).hasDeclaredMethods(names[1]);
+    }
   }
 
   @TestFactory

@@ -11,6 +11,7 @@ import dev.drover.format.OptionUse;
 import dev.drover.format.OptionUse.Target;
 import dev.drover.model.config.ClientEndpoint;
 import dev.drover.model.config.SafeToRunTwice;
+import dev.drover.model.config.SignerOptions;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.signer.ValidatorKey;
@@ -43,7 +44,11 @@ class OptionPlacesTest {
           ValidatorKey.ADDRESS,
           ADDRESS,
           ValidatorKey.FOLLOWER_FILE,
-          "/key.json");
+          "/key.json",
+          SignerOptions.WATERMARK_PROGRAM,
+          "/bin/mark",
+          SignerOptions.DATA_DIRECTORY,
+          "/data");
   private static final String OF_UNIT = "SERVICE UNIT UNIT_OR_SCRIPT";
   private static final String OF_OCF = "SERVICE OCF_AGENT";
 

@@ -2,6 +2,7 @@ package dev.drover.analysis.diagnosis;
 
 import dev.drover.analysis.observation.ClusterObservation;
 import dev.drover.analysis.observation.ClusterObservation.OtherNode;
+import dev.drover.analysis.signer.DatabaseProblems;
 import dev.drover.analysis.signer.HandoverProblems;
 import dev.drover.analysis.signer.KeyProblems;
 import dev.drover.model.fact.ClusterProblem;
@@ -46,6 +47,7 @@ public final class ClusterProblemFinder {
             new DefaultMonitorProblems(observation).find(),
             new ForeignStartProblems(observation).find(),
             new KeyProblems(observation).find(),
+            new DatabaseProblems(observation).find(),
             new HandoverProblems(observation).find(),
             concluded.ofResources().stream().map(eligibility::explain).toList(),
             eligibility.findSingleCopies(),

@@ -1,6 +1,7 @@
 package dev.drover.controller.signer;
 
 import dev.drover.model.fact.ValueParser;
+import dev.drover.model.signer.DatabaseMismatch;
 import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
@@ -28,6 +29,7 @@ public final class BlockReports {
     String text = node.attributes().get(signer.attribute());
     boolean isFollowing =
         node.belongsToCluster()
+            && DatabaseMismatch.find(signer, node).isEmpty()
             && node.claims(signer.followers()::contains).stream()
                 .anyMatch(claim -> claim.evidence() == Claim.Evidence.RUNNING);
     return text != null && isFollowing ? Long.valueOf(parse(text)) : null;

@@ -75,7 +75,8 @@ public final class HandoverEnforcer {
           if (before.stream().noneMatch(old -> old.resource().equals(signer.resource()))) {
             return SignerRecords.turnOn(signer, current.state(), now);
           }
-          if (!signer.checksIn(former).equals(signer.checksIn(configuration))) {
+          if (!signer.checksIn(former).equals(signer.checksIn(configuration))
+              || before.stream().noneMatch(signer::hasSameDatabaseAs)) {
             current.state().status().nodes().forEach(node -> removeReport(signer, node.name()));
             return withoutFormerReports(signer, record, Set.of(), now);
           }

@@ -13,11 +13,14 @@ import dev.drover.executor.check.RoleOperation;
 import dev.drover.executor.check.RunningChecks;
 import dev.drover.executor.check.StartupTimes;
 import dev.drover.executor.process.TaskTimer;
+import dev.drover.executor.signer.DatabaseInspector;
+import dev.drover.executor.signer.DatabaseWatch;
 import dev.drover.executor.signer.KeyFileCheck;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
 import dev.drover.model.RoleCommand;
 import dev.drover.model.config.CheckConfig;
+import dev.drover.model.signer.DataDirectory;
 import dev.drover.model.signer.ValidatorKey;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.task.Task;
@@ -27,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -39,6 +43,7 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
 
   private final NodeContext context;
   private final ResourceAgent agents;
+  private final DatabaseInspector databases;
   private final StartRecords startRecords;
   private final TaskTimer timer;
   private final StartupTimes startupTimes = new StartupTimes();
@@ -50,7 +55,12 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
   private final Map<String, Set<String>> attributes = new ConcurrentHashMap<>();
 
   CheckService(
-      NodeContext context, ResourceAgent agents, StartRecords startRecords, TaskTimer timer) {
+      NodeContext context,
+      ResourceAgent agents,
+      DatabaseInspector databases,
+      StartRecords startRecords,
+      TaskTimer timer) {
+    this.databases = databases;
     this.context = context;
     this.agents = agents;
     this.startRecords = startRecords;
@@ -99,11 +109,19 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
 
   @Override
   public Started startChecks(AgentCall monitor, Runnable onChange) {
+    Optional<DatabaseWatch> database =
+        DataDirectory.in(monitor.metaAttributes())
+            .map(directory -> databases.of(monitor, directory))
+            .map(inspection -> new DatabaseWatch(this, this::withdraw, inspection, monitor));
+    CheckHost host = database.isPresent() ? database.get() : this;
     ResourceChecks checks =
-        new ResourceChecks(this, startupTimes, monitor.resource(), monitor.agent(), onChange);
+        new ResourceChecks(host, startupTimes, monitor.resource(), monitor.agent(), onChange);
     checks.start(monitor.parameters(), monitor.expectsPromoted(), monitor.startDelay());
+    database.ifPresent(DatabaseWatch::start);
+    Set<String> names = new TreeSet<>(checks.attributes());
+    database.map(DatabaseWatch::attribute).ifPresent(names::add);
     // A value from the other role would hide a stall on other nodes.
-    replaceAttributes(monitor.resource(), checks.attributes());
+    replaceAttributes(monitor.resource(), names);
     RunningChecks running = context.statistics().checks();
     running.add(checks);
     return new Started(
@@ -111,6 +129,7 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
         () -> {
           running.remove(checks);
           checks.cancel();
+          database.ifPresent(DatabaseWatch::cancel);
         });
   }
 
@@ -124,9 +143,13 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
         names.isEmpty() ? attributes.remove(resource) : attributes.put(resource, names);
     for (String name : Objects.requireNonNullElse(former, Set.<String>of())) {
       if (attributes.values().stream().noneMatch(used -> used.contains(name))) {
-        request(Map.of("do", "delete", "scope", "transient", "name", name), response -> {});
+        withdraw(name);
       }
     }
+  }
+
+  private void withdraw(String attribute) {
+    request(Map.of("do", "delete", "scope", "transient", "name", attribute), response -> {});
   }
 
   @Override

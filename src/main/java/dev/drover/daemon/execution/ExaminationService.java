@@ -115,7 +115,7 @@ public final class ExaminationService {
             timeout.plus(GRACE_PERIOD),
             () ->
                 run.result.complete(
-                    ExaminationResult.failed(
+                    examination.resultOfHang(
                         "the examination did not end within %d s".formatted(timeout.toSeconds()))));
     context
         .loop()

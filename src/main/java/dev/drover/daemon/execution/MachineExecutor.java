@@ -5,6 +5,7 @@ import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.SystemdRestartCheck;
 import dev.drover.devices.FenceAgentAction;
 import dev.drover.executor.Examiner;
+import dev.drover.executor.ProcFsProcessTable;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.StartGuards;
 import dev.drover.executor.TimeoutAdvisor;
@@ -17,6 +18,8 @@ import dev.drover.executor.local.LocalStartGuards;
 import dev.drover.executor.local.RunningAgentFiles;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
+import dev.drover.executor.signer.DatabaseInspector;
+import dev.drover.executor.signer.LocalDatabaseInspector;
 import dev.drover.executor.systemd.BootEnablement;
 import dev.drover.executor.tools.AgentTools;
 import dev.drover.fencing.SelfFencing;
@@ -91,6 +94,7 @@ public final class MachineExecutor implements AutoCloseable {
             agents.ocfFolder(),
             new AgentTools(site.dataFolder()).programFolder(),
             agents.initScriptFolder(),
+            agentRunner.serviceQueries(),
             machine.monotonicClock());
     fenceAgent = new FenceAgentProgram(agents.fenceAgentFolders(), fenceAgentPrograms);
   }
@@ -115,6 +119,10 @@ public final class MachineExecutor implements AutoCloseable {
   /** See {@link LocalAgentRunner#timeoutAdvisor}. */
   public TimeoutAdvisor timeoutAdvisor(Duration stopWithin) {
     return agentRunner.timeoutAdvisor(stopWithin);
+  }
+
+  public DatabaseInspector databaseInspector() {
+    return new LocalDatabaseInspector(ProcFsProcessTable.PROC_FOLDER, agentRunner.serviceQueries());
   }
 
   public FenceAgent fenceAgent() {

@@ -13,6 +13,7 @@ import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
 import dev.drover.executor.process.SystemTimer;
+import dev.drover.executor.signer.DatabaseInspector;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.model.PacemakerState;
 import dev.drover.protocol.ClusterMessage;
@@ -77,6 +78,7 @@ public final class NodeWorker implements AutoCloseable {
       ResourceAgent resourceAgent,
       UnitWatch unitWatch,
       TimeoutAdvisor timeoutAdvisor,
+      DatabaseInspector databases,
       StartRecords startRecords,
       UnconfirmedActivations activations,
       MessageSender messageSender,
@@ -108,7 +110,7 @@ public final class NodeWorker implements AutoCloseable {
     this.startRecords = startRecords;
     this.activations = activations;
     SystemTimer checkTimer = new SystemTimer(monitorTimer, machine.monotonicClock());
-    this.checks = new CheckService(context, resourceAgent, startRecords, checkTimer);
+    this.checks = new CheckService(context, resourceAgent, databases, startRecords, checkTimer);
     this.executor = newExecutor();
   }
 

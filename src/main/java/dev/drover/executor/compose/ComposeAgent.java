@@ -4,6 +4,8 @@ import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.container.ContainerProcesses;
+import dev.drover.executor.container.ProgramLaunch;
+import dev.drover.executor.container.ServiceQueries;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.tools.AgentTools;
 import dev.drover.model.status.OcfExitCode;
@@ -169,6 +171,16 @@ public final class ComposeAgent implements ResourceAgent {
                         containers,
                         found -> answer.accept(found.map(GracePeriods::total))),
                 operation::fail));
+  }
+
+  /** See {@link ServiceQueries#findContainers}. */
+  public CompletableFuture<List<String>> findContainers(AgentCall call) {
+    return query(call, List.of(), ProjectQueries::findContainers);
+  }
+
+  /** See {@link ServiceQueries#findLaunches}. */
+  public CompletableFuture<List<ProgramLaunch>> findLaunches(AgentCall call) {
+    return query(call, List.of(), ProjectQueries::findLaunches);
   }
 
   /** Runs commands that only read, and gives a default if one of them fails. */

@@ -18,6 +18,7 @@ import dev.drover.executor.UnitWatch;
 import dev.drover.executor.check.RequestAgent;
 import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.compose.StoppedProjectWatch;
+import dev.drover.executor.container.ServiceQueries;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRegistry;
@@ -218,6 +219,10 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
    */
   public TimeoutAdvisor timeoutAdvisor(Duration stopWithin) {
     return new LocalTimeoutAdvisor(systemdAgent, projectQueries, ocfQueries, stopWithin);
+  }
+
+  public ServiceQueries serviceQueries() {
+    return new LocalServiceQueries(systemdAgent, projectQueries, this::unitOf);
   }
 
   /** Implements {@link UnitWatch}. */

@@ -12,10 +12,12 @@ import dev.drover.executor.check.CheckReading;
 import dev.drover.executor.check.RequestAgent;
 import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.compose.ComposeExaminer;
+import dev.drover.executor.container.ServiceQueries;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
+import dev.drover.executor.signer.DataDirectoryExaminer;
 import dev.drover.executor.systemd.UnitExaminer;
 import dev.drover.format.DaemonThreads;
 import dev.drover.model.AgentId;
@@ -25,6 +27,7 @@ import dev.drover.model.config.SignerOptions;
 import dev.drover.model.plan.Examination;
 import dev.drover.model.plan.ExaminationResult;
 import dev.drover.model.plan.ExaminationResult.Defect;
+import dev.drover.model.signer.DataDirectory;
 import dev.drover.model.status.ExaminationSubject;
 import dev.drover.model.status.NoticeKind;
 import dev.drover.model.status.OcfExitCode;
@@ -55,6 +58,7 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
   private final @Nullable PacemakerToolCheck toolCheck;
   private final Path initScriptFolder;
   private final ComposeExaminer projects;
+  private final ServiceQueries services;
   private final LocalProgramRunner runner =
       new LocalProgramRunner(ProcessLimits.defaults(MAX_PROGRAMS));
   private final EndpointClient endpoints = new EndpointClient();
@@ -69,7 +73,9 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
       Path ocfRoot,
       @Nullable Path toolFolder,
       Path initScriptFolder,
+      ServiceQueries services,
       InstantSource monotonicClock) {
+    this.services = services;
     this.ocfRoot = ocfRoot;
     this.toolCheck = toolFolder == null ? null : new PacemakerToolCheck(toolFolder);
     this.initScriptFolder = initScriptFolder;
@@ -81,7 +87,7 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
       Examination examination, boolean isRequested) {
     if (!running.add(examination.subject())) {
       return CompletableFuture.completedFuture(
-          ExaminationResult.failed(
+          examination.resultOfHang(
               "the previous examination has not ended; a file system may hang"));
     }
     CompletableFuture<ExaminationResult> result = new CompletableFuture<>();
@@ -108,6 +114,7 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
         case AGENT -> toResult(examineAgent(agentOf(examination)));
         case VALIDATION -> validate(callOf(examination), programs);
         case COMPOSE -> toResult(projects.examine(callOf(examination), programs, isRequested));
+        case DATABASE -> examineDataDirectory(examination);
         case SECRETS -> examineSecrets(examination.parameters());
         case CHECK -> runCheck(examination, programs);
         case FENCING, REACH -> throw new IllegalArgumentException(examination.toString());
@@ -147,6 +154,15 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
         .examine(
             UnitName.complete(agent.type()),
             examination.options().get(SignerOptions.WATERMARK_PROGRAM));
+  }
+
+  private ExaminationResult examineDataDirectory(Examination examination) {
+    DataDirectory directory = DataDirectory.in(examination.options()).orElse(null);
+    if (directory == null) {
+      return ExaminationResult.assumed("the node's release does not know this database");
+    }
+    return new DataDirectoryExaminer(directory)
+        .examine(services.findLaunches(callOf(examination)).join());
   }
 
   private Optional<Defect> examineAgent(AgentId agent) {

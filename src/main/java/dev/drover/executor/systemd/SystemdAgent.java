@@ -4,6 +4,8 @@ import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.UnitName;
+import dev.drover.executor.container.ProgramLaunch;
+import dev.drover.executor.container.ServiceQueries;
 import dev.drover.executor.systemd.SystemdConnection.UnitJobType;
 import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
@@ -204,6 +206,26 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
     return query(
             connection -> connection.requestStatus(unit).thenCompose(connection::requestSettings))
         .thenApply(service -> new UnitTimeouts(service, unlimited).of(task));
+  }
+
+  /** See {@link ServiceQueries#findContainers}; the unit's name must be full and valid. */
+  public CompletableFuture<List<String>> findContainers(AgentCall call, String unit) {
+    return ask(call, unit, UnitQueries::findContainers);
+  }
+
+  /** See {@link ServiceQueries#findLaunches}; the unit's name must be full and valid. */
+  public CompletableFuture<List<ProgramLaunch>> findLaunches(AgentCall call, String unit) {
+    return ask(call, unit, UnitQueries::findLaunches);
+  }
+
+  private <T> CompletableFuture<List<T>> ask(
+      AgentCall call, String unit, Function<UnitQueries, CompletableFuture<List<T>>> question) {
+    CompletableFuture<List<T>> answer = new CompletableFuture<>();
+    var operation = new UnitQueryOperation<>(sharedState, call, unit, question, answer);
+    if (!onAgentThread(() -> startOperation(operation))) {
+      answer.complete(List.of());
+    }
+    return answer;
   }
 
   private <T> CompletableFuture<T> query(

@@ -10,6 +10,8 @@ public enum ExaminationKind {
   VALIDATION,
   /** The engine and the file of a Compose project. */
   COMPOSE,
+  /** The directory in which a signer's unit or project would open its database. */
+  DATABASE,
   /** The secret files that a resource's parameters and checks name. */
   SECRETS,
   /** A configured check that belongs to no monitor. */

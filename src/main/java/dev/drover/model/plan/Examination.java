@@ -53,10 +53,20 @@ public record Examination(
 
   public Duration timeout() {
     return switch (subject.kind()) {
-      case FENCING, COMPOSE -> MAX_TIMEOUT;
+      case FENCING, COMPOSE, DATABASE -> MAX_TIMEOUT;
       default ->
           Collections.min(List.of(MAX_TIMEOUT, check().map(CheckConfig::timeout).orElse(TIMEOUT)));
     };
+  }
+
+  /**
+   * Returns the result of a run that does not end. That shows nothing about a data directory, whose
+   * fault would keep the signer from a node.
+   */
+  public ExaminationResult resultOfHang(String reason) {
+    return subject.kind() == ExaminationKind.DATABASE
+        ? ExaminationResult.GAVE_WAY
+        : ExaminationResult.failed(reason);
   }
 
   /** Leaves out the parameters, which may be secret. */

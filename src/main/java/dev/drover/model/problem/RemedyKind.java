@@ -49,6 +49,13 @@ public enum RemedyKind {
   NAME_SHARED_KEY(
       "if a remote signer keeps the record, set x-drover-remote-signer=true; otherwise name the address, which stops that follower",
       "drover resource meta %1$s x-drover-validator-address=%2$s"),
+  CORRECT_FOLLOWER_DATABASE(
+      "correct x-drover-data-directory; or give %1$s the signer's directory, and restart it",
+      "drover resource restart %1$s"),
+  CORRECT_SIGNER_DATABASE(
+      "correct x-drover-data-directory; or move %1$s to another node before you change its directory, because its record of votes is in the present one",
+      ""),
+  COMPARE_DATABASES("make sure yourself that signer and follower use that directory on %1$s", ""),
   ADD_HANDOVER(
       "add the handover to the cluster file as docs/validator.md shows; if %1$s signs nothing, give it x-suppress-signer-without-handover with that reason",
       "drover config apply cluster.yaml"),

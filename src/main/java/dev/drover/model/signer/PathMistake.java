@@ -1,6 +1,5 @@
 package dev.drover.model.signer;
 
-import dev.drover.model.config.BlockTimeFormat;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SignerOptions;
 import java.util.ArrayList;
@@ -34,7 +33,7 @@ public record PathMistake(String option, String expected) {
     if (!isAbsolute(signer.dataDirectory())) {
       return Optional.of(new PathMistake(SignerOptions.DATA_DIRECTORY, ABSOLUTE_PATH));
     }
-    return signer.chainIn(configuration).filter(chain -> chain != BlockTimeFormat.ETHEREUM).isEmpty()
+    return signer.chainIn(configuration).flatMap(DatabaseLayout::of).isEmpty()
         ? Optional.of(
             new PathMistake(
                 SignerOptions.DATA_DIRECTORY, "a `block-time` check for `icon` or `cometbft`"))

@@ -125,6 +125,11 @@ public record SignerConfig(
     return followers.contains(primitive) && (role == Role.PROMOTED || !primitive.equals(resource));
   }
 
+  /** Whether other settings are those of this signer, and name the same data directory. */
+  public boolean hasSameDatabaseAs(SignerConfig other) {
+    return resource.equals(other.resource) && dataDirectory.equals(other.dataDirectory);
+  }
+
   /** Returns the checks that report this signer's block times. */
   public List<CheckConfig> checksIn(Configuration configuration) {
     return configuration

@@ -16,6 +16,7 @@ public record ExaminationSubject(ExaminationKind kind, String resource, String n
       case AGENT -> "the agent of " + resource;
       case VALIDATION -> "`validate-all` of " + resource;
       case COMPOSE -> "the Compose project of " + resource;
+      case DATABASE -> "the data directory of " + resource;
       case SECRETS -> "the secret files of " + resource;
       case CHECK -> "the check `%s` of %s".formatted(name, resource);
       case FENCING -> "the fencing of %s by %s".formatted(name, resource);

@@ -12,6 +12,7 @@ import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.TransitionGraph;
+import dev.drover.model.signer.DataDirectory;
 import dev.drover.model.status.FormerSettings;
 import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.NotificationRound.Instance;
@@ -125,16 +126,21 @@ public final class PlannedAgentCallBuilder {
       // The record of a reload holds the digests of a start.
       input = parameters.digestInput(primitive, Task.START, 0, node.id());
     }
-    Map<String, String> values = new LinkedHashMap<>(input.operationParameters());
+    Map<String, String> values = new LinkedHashMap<>();
+    Map<String, String> meta = metaParameters(resource, node, action);
+    // These variables count for the digest, but agents reject parameters that they do not know.
+    input
+        .operationParameters()
+        .forEach((name, value) -> (DataDirectory.isVariable(name) ? meta : values).put(name, value));
+    Set<String> operationOnly = new TreeSet<>(values.keySet());
     values.putAll(input.parameters());
-    Set<String> operationOnly = new TreeSet<>(input.operationParameters().keySet());
     operationOnly.removeAll(input.parameters().keySet());
     Operation operation =
         decisionInput.operations().findOrCreate(primitive, task, action.intervalMs());
     return new PlannedAgentCall(
         primitive.agent(),
         values,
-        metaParameters(resource, node, action),
+        meta,
         Long.parseLong(action.parameters().getOrDefault(Action.START_DELAY, "0")),
         Math.max(Long.parseLong(timeout), timeoutOfReplacedAgent(primitive, task, node)),
         ParameterDigests.digest(input, action.intervalMs()),

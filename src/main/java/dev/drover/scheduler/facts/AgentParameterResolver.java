@@ -1,10 +1,12 @@
 package dev.drover.scheduler.facts;
 
+import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.FencingDeviceDigests;
 import dev.drover.model.fact.Operation;
 import dev.drover.model.fact.ParameterChange;
+import dev.drover.model.signer.DataDirectory;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.conditions.ConditionContext;
@@ -28,7 +30,11 @@ public final class AgentParameterResolver {
   private final Instant now;
   private final Map<String, Map<String, Map<String, String>>> resolvedParameters = new HashMap<>();
 
-  AgentParameterResolver(NodeTable nodes, OperationFacts operations, Instant now) {
+  private final Map<String, Map<String, String>> databaseVariables;
+
+  AgentParameterResolver(
+      Configuration configuration, NodeTable nodes, OperationFacts operations, Instant now) {
+    this.databaseVariables = DataDirectory.variablesOfMonitors(configuration);
     this.nodes = nodes;
     this.operations = operations;
     this.now = now;
@@ -119,9 +125,20 @@ public final class AgentParameterResolver {
         primitive.agent(),
         resolve(primitive, nodeId),
         intervalMs > 0
-            ? operations.withChecks(primitive, operation, operationParameters)
+            ? parametersOfMonitor(primitive, operation, operationParameters)
             : operationParameters,
         operation.timeoutMs(),
         null);
+  }
+
+  /** Adds a signer's data directory too, so that its change restarts only the monitor. */
+  private Map<String, String> parametersOfMonitor(
+      PrimitiveDefinition primitive, Operation operation, Map<String, String> own) {
+    Map<String, String> all = operations.withChecks(primitive, operation, own);
+    Map<String, String> ofDatabase = databaseVariables.get(primitive.name());
+    if (ofDatabase != null && operations.runsChecks(primitive, operation)) {
+      all.putAll(ofDatabase);
+    }
+    return all;
   }
 }

@@ -102,7 +102,7 @@ public final class DecisionInput {
   }
 
   public AgentParameterResolver parameters() {
-    return new AgentParameterResolver(nodes, operations, now);
+    return new AgentParameterResolver(state.configuration(), nodes, operations, now);
   }
 
   /** Returns the replicas of each bundle by its name. */

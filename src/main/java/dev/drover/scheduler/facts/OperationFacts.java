@@ -115,7 +115,7 @@ public final class OperationFacts {
     return all;
   }
 
-  private boolean runsChecks(PrimitiveDefinition primitive, Operation operation) {
+  boolean runsChecks(PrimitiveDefinition primitive, Operation operation) {
     return monitors(primitive, operation.role() == Role.PROMOTED)
         .filter(each -> !each.isOff("enabled"))
         .limit(1)

@@ -361,6 +361,33 @@ class MigrateCommandTest {
   }
 
   @Test
+  void signerWithoutAHandoverIsNamedAndNotImported() throws Exception {
+    String cib =
+        CIB.replace("mode\" value=\"false", "mode\" value=\"true").replace("\"web\"", "\"peer\"");
+    assertThat(prepare(cib, NODE_A, "", "--output-dir /made"))
+        .startsWith("0\n")
+        .endsWith("peer [signer-without-handover]\n");
+    try (TestCluster cluster = new TestCluster(folder, "a").withSlowFailureDetection()) {
+      Files.writeString(
+          folder.resolve("ann.yaml"), SiteFileWriter.write(cluster.site("ann", PeerRole.OPERATOR)));
+      cluster.start("a").awaitLeader();
+      cluster.waitUntil("a has joined", () -> cluster.events().contains("a: joined"));
+      String command = "migrate import /cib.xml /made --site /ann.yaml";
+
+      assertThat(run(command)).startsWith("1\n").contains("a danger", "[signer-without-handover]");
+      assertThat(cluster.status()).doesNotContain("peer", "migration");
+
+      Files.writeString(
+          folder.resolve("made/cluster.yaml"),
+          read("made/cluster.yaml")
+              .replace(
+                  "  pacemaker-migration:",
+                  "  x-suppress-signer-without-handover: It signs nothing.\n  pacemaker-migration:"));
+      assertThat(run(command)).startsWith("0\n");
+    }
+  }
+
+  @Test
   void carriesTheFinalStateOverAndBackAndRestoresIt() throws Exception {
     assertThat(prepare(CIB, NODE_A, "", "--output-dir /made"))
         .startsWith("0\n")

@@ -25,6 +25,7 @@ class ShippedStartersTest {
           """
       haproxy | proxy --cluster proxy --node node1,node2 --address 192.0.2.10/24 --check-url http://127.0.0.1:8404/up
       ethereum-validator | ethereum --cluster ethereum-validator --node pcmk1,pcmk2 \
+        --watermark-program /usr/local/bin/write-watermark \
         --fence pcmk1=fence_ipmilan,ip=192.0.2.201 --fence pcmk2=fence_ipmilan,ip=192.0.2.202
       postgresql-pair | postgresql --cluster postgresql --node node1,node2 --major-version 15 --address 10.90.0.100/24 \
         --fence node1=fence_ipmilan,ip=10.90.0.201 --fence node2=fence_ipmilan,ip=10.90.0.202
@@ -44,14 +45,16 @@ class ShippedStartersTest {
             .orElseThrow()
             .group(1);
 
-    // Saved stories and seeds depend on the names in this file.
+    // Saved stories and seeds depend on the names in this file, and the simulated key has one address.
     assertGenerated(
         Path.of("src/test/simulation/validators/quick-start.yaml"),
         arguments
             .replace("--ask-passwords", "")
             .replace("--cluster prod", "--cluster validators")
             .replaceAll("node(\\d)", "pcmk$1")
-            .replace("192.0.2.", "10.0.0."));
+            .replace("192.0.2.", "10.0.0.")
+            .replaceAll("--(validator-address|follower-key-file|data-directory) \\S+", "")
+            .concat(ValidatorOptions.ICON));
   }
 
   private void assertGenerated(Path shipped, String arguments) throws IOException {

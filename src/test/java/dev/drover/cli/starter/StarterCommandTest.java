@@ -40,44 +40,51 @@ class StarterCommandTest {
       delimiter = '|',
       textBlock =
           """
-      icon --node a                                        | expected two nodes
-      icon PAIR --node c --witness d                       | expected two nodes
-      icon PAIR --witness A                                | `A` twice
-      icon --node a,b:c                                    | expected a name
-      icon --node a,b                                      | no fencing device for `a`
-      icon PAIR --node c                                   | no fencing device for `c`
-      icon PAIR --ipmi c=admin@192.0.2.203                 | found `c`, expected a name of `--node`
-      icon PAIR --ipmi a=admin:hunter22@192.0.2.203        | without a password
-      icon PAIR --ipmi a=admin@192.0.2.333                 | expected NODE=USER@HOST
-      icon PAIR --fence a=fence_apc,password=hunter22      | --ask-passwords
-      icon PAIR --fence a=../fence_apc,password=hunter22   | expected NODE=AGENT
-      icon PAIR --fence a=fence_apc,plug                   | `plug` without a value
-      icon PAIR --fence a=fence_apc,plug=1,plug=2          | `plug` twice
-      icon PAIR --fence a=fence_apc,level=0                | the level `0`
-      icon PAIR --fence a=fence_apc,pcmk_host_list=b       | no further targets
-      icon PAIR --ipmi a=admin@192.0.2.203:6230            | found a port
-      icon PAIR --ipmi a=admin@192.0.2.203:hunter22        | without a password
-      icon PAIR --ipmi a=admin@[2001:db8::3]:6230          | found brackets
-      icon PAIR --fence a=fence_apc,ip=192.0.2.9,username=u | found no `plug`
-      icon PAIR --fence a=fence_pve,ip=192.0.2.9,pve_node=h | the number of a virtual machine
-      icon PAIR --fence a=fence_heuristics_ping,level=2    | alone in a fencing level of `a`
-      icon PAIR --fence a=fence_crosslink --force          | alone in a fencing level of `a`
-      icon --node a,b --fence a=fence_heuristics_ping      | alone in a fencing level of `a`
-      icon --node a,b --watchdog                           | add `--witness NAME`
-      icon PAIR --interface eth0                           | also `--address`
+      ICON --node a                                        | expected two nodes
+      ICON PAIR --node c --witness d                       | expected two nodes
+      ICON PAIR --witness A                                | `A` twice
+      ICON --node a,b:c                                    | expected a name
+      ICON --node a,b                                      | no fencing device for `a`
+      ICON PAIR --node c                                   | no fencing device for `c`
+      ICON PAIR --ipmi c=admin@192.0.2.203                 | found `c`, expected a name of `--node`
+      ICON PAIR --ipmi a=admin:hunter22@192.0.2.203        | without a password
+      ICON PAIR --ipmi a=admin@192.0.2.333                 | expected NODE=USER@HOST
+      ICON PAIR --fence a=fence_apc,password=hunter22      | --ask-passwords
+      ICON PAIR --fence a=../fence_apc,password=hunter22   | expected NODE=AGENT
+      ICON PAIR --fence a=fence_apc,plug                   | `plug` without a value
+      ICON PAIR --fence a=fence_apc,plug=1,plug=2          | `plug` twice
+      ICON PAIR --fence a=fence_apc,level=0                | the level `0`
+      ICON PAIR --fence a=fence_apc,pcmk_host_list=b       | no further targets
+      ICON PAIR --ipmi a=admin@192.0.2.203:6230            | found a port
+      ICON PAIR --ipmi a=admin@192.0.2.203:hunter22        | without a password
+      ICON PAIR --ipmi a=admin@[2001:db8::3]:6230          | found brackets
+      ICON PAIR --fence a=fence_apc,ip=192.0.2.9,username=u | found no `plug`
+      ICON PAIR --fence a=fence_pve,ip=192.0.2.9,pve_node=h | the number of a virtual machine
+      ICON PAIR --fence a=fence_heuristics_ping,level=2    | alone in a fencing level of `a`
+      ICON PAIR --fence a=fence_crosslink --force          | alone in a fencing level of `a`
+      ICON --node a,b --fence a=fence_heuristics_ping      | alone in a fencing level of `a`
+      ICON --node a,b --watchdog                           | add `--witness NAME`
+      ICON PAIR --interface eth0                           | also `--address`
       SERVICE --interface eth0:1                           | a network interface
       SERVICE --disk nas:/git --mount-point /srv           | `--fstype nfs`
       SERVICE --disk sdb --mount-point /srv                | /dev/disk/by-label/data
       proxy --node a,b --address 192.0.2.10/24 --check-url http://192.0.2.10/up | [check-asks-floating-address]
-      icon PAIR --node c --ipmi c=admin@192.0.2.201        | [fencing-same-target]
-      icon PAIR --address 192.0.2.201/24                   | [address-of-fencing-device]
-      icon PAIR --address 192.0.2.10                       | prefix length
-      icon PAIR --address 192.0.2.10/33                    | prefix length
-      icon PAIR --unit follower.service                    | the unit `follower` twice
-      icon PAIR --unit chain.target                        | a systemd service
-      icon PAIR --validator-address hunter22               | `hx` and 40 hexadecimal digits
-      icon PAIR --follower-key-file /etc/follower.json     | also `--validator-address`
-      cometbft PAIR --rpc-port 0                           | a port from 1
+      ICON PAIR --node c --ipmi c=admin@192.0.2.201        | [fencing-same-target]
+      ICON PAIR --address 192.0.2.201/24                   | [address-of-fencing-device]
+      ICON PAIR --address 192.0.2.10                       | prefix length
+      ICON PAIR --address 192.0.2.10/33                    | prefix length
+      ICON PAIR --unit follower.service                    | the unit `follower` twice
+      ICON PAIR --unit chain.target                        | a systemd service
+      icon PAIR DATA --validator-address hunter22          | `hx` and 40 hexadecimal digits
+      icon PAIR DATA                                       | found no `--validator-address`
+      icon PAIR DATA --follower-key-file /follower.json    | found no `--validator-address`
+      cometbft PAIR DATA --validator-address DIGITS        | found no `--follower-key-file`
+      ICON PAIR --remote-signer                            | expected neither `--validator-address`
+      icon PAIR --remote-signer                            | --data-directory
+      cometbft PAIR --remote-signer --data-directory data  | an absolute path
+      cometbft PAIR DATA --remote-signer --rpc-port 0      | a port from 1
+      ethereum PAIR --force                                | found no `--watermark-program`
+      ethereum PAIR --watermark-program write-watermark    | an absolute path
       ethereum PAIR --genesis-time 1606824023000           | in seconds
       proxy --node a,b --witness c --address 192.0.2.10/24 | no fencing device for `a`
       service PAIR --unit signer --address 192.0.2.10/24   | [signer-without-handover]
@@ -87,9 +94,14 @@ class StarterCommandTest {
       SERVICE --check-url http://me:hunter22@127.0.0.1/    | a secret in `--check-url`
       """)
   void badOptionsWriteNothing(String arguments, String cause) {
-    assertThat(init(arguments.replace("PAIR", PAIR).replace("SERVICE", SERVICE)).expect(64))
-        .contains(cause)
-        .doesNotContain("hunter22");
+    String expanded =
+        arguments
+            .replace("PAIR", PAIR)
+            .replace("SERVICE", SERVICE)
+            .replace("ICON", "icon" + ValidatorOptions.ICON)
+            .replace("DATA", "--data-directory /data")
+            .replace("DIGITS", "0123456789".repeat(4));
+    assertThat(init(expanded).expect(64)).contains(cause).doesNotContain("hunter22");
     assertThat(folder).isEmptyDirectory();
   }
 
@@ -130,26 +142,30 @@ class StarterCommandTest {
       throws Exception {
     String address = prefix + "0123456789".repeat(4);
 
-    String output =
-        init(chain
-                + PAIR
-                + " --follower-key-file /etc/follower.json --validator-address "
-                + address)
-            .expect(0);
+    init(chain
+            + PAIR
+            + " --data-directory /data --follower-key-file /etc/follower.json --validator-address "
+            + address)
+        .expect(0);
 
-    assertThat(output).doesNotContain("Without `");
     List<KeyEndpoint> endpoints =
         KeyEndpoint.in(ClusterFiles.read(folder.resolve("cluster.yaml")).configuration());
     assertThat(endpoints).hasSize(1);
     assertThat(endpoints.get(0).signer().key())
         .isEqualTo(new ValidatorKey(address, "/etc/follower.json"));
+    assertThat(endpoints.get(0).signer().dataDirectory()).isEqualTo("/data");
     assertThat(endpoints.get(0).request().settings()).containsEntry("http", url);
   }
 
-  @Test
-  void validatorWithoutItsAddressSaysWhatIsNotProtected() {
-    assertThat(init("icon" + PAIR).expect(0))
-        .containsIgnoringWhitespaces("does not notice a follower that signs");
+  @ParameterizedTest
+  @ValueSource(strings = {"icon --data-directory /data", "ethereum"})
+  void remoteSignerReplacesTheOtherProtections(String kind) {
+    init(kind + PAIR + " --remote-signer").expect(0);
+
+    assertThat(folder.resolve("cluster.yaml"))
+        .content()
+        .contains("x-drover-remote-signer: true")
+        .doesNotContain("validator-address", "watermark");
   }
 
   @Test

@@ -34,9 +34,9 @@ class StrictStartersTest {
 
   static Stream<String> kinds() {
     return Stream.of(
-        "icon",
-        "cometbft" + ADDRESS,
-        "ethereum",
+        "icon" + ValidatorOptions.ICON,
+        "cometbft --remote-signer --data-directory /var/lib/cometbft/data" + ADDRESS,
+        "ethereum" + ValidatorOptions.ETHEREUM,
         "postgresql --major-version 15" + ADDRESS,
         "postgresql --major-version 15 --continue-alone" + ADDRESS,
         "proxy" + ADDRESS + CHECK,
@@ -97,7 +97,7 @@ class StrictStartersTest {
   @Test
   void validatorAndFollowerAsComposeProjects() throws IOException {
     assertStrict(
-        "icon --unit compose:icon --follower-unit compose:/etc/icon/follower" + PAIR, SHARED_POWER);
+        "icon --unit compose:icon --follower-unit compose:/etc/icon/follower" + ValidatorOptions.ICON + PAIR, SHARED_POWER);
 
     assertThat(folder.resolve("cluster.yaml"))
         .content()

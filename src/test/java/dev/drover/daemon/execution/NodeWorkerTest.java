@@ -124,6 +124,7 @@ class NodeWorkerTest {
         this::startAgent,
         UnitWatch.NONE,
         TimeoutAdvisor.ASSUMING,
+        (monitor, directory) -> CompletableFuture::new,
         StartRecords.of(context),
         readActivations(),
         messageSender,

@@ -163,6 +163,7 @@ class SurvivorControllerTest {
                 },
                 UnitWatch.NONE,
                 TimeoutAdvisor.ASSUMING,
+                (monitor, directory) -> CompletableFuture::new,
                 StartRecords.of(
                     TestContexts.of(
                         cluster.site("b", PeerRole.MEMBER),

@@ -17,6 +17,7 @@ import dev.drover.executor.StartGuards;
 import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
 import dev.drover.executor.local.AutostartFinder;
+import dev.drover.executor.signer.DatabaseInspector;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
@@ -212,6 +213,11 @@ public final class DaemonProcess implements DaemonEnvironment {
   @Override
   public TimeoutAdvisor timeoutAdvisor() {
     return machine.units.timeoutAdvisor;
+  }
+
+  @Override
+  public DatabaseInspector databaseInspector() {
+    return machine.database;
   }
 
   @Override

@@ -56,6 +56,10 @@ public final class SimulatedChain {
     return () -> lags.remove(lag);
   }
 
+  void setHeight(String machine, long height) {
+    heights.put(machine, height);
+  }
+
   void loseNewestBlocks(String machine) {
     if (hasVotes()) {
       heights.computeIfPresent(machine, (name, height) -> height - UNSYNCED_BLOCKS);

@@ -75,6 +75,7 @@ public final class SimulatedMachine implements Closeable {
   public final SimulatedServices services;
   public final SimulatedUnits units;
   public final SimulatedExaminations examinations = new SimulatedExaminations();
+  public final SimulatedDatabase database = new SimulatedDatabase(this);
   public final SimulatedSigner signer;
   final SimulatedWatchdog watchdog;
   int boot;

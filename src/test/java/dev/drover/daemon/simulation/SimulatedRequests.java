@@ -125,6 +125,10 @@ public final class SimulatedRequests {
           call,
           result -> whenEnded.accept(isUnit && isPromoted(result) ? output("") : result));
     }
+    if (call.resource().endsWith("/key-file")) {
+      // A follower that has the key has loaded it from another file.
+      return ResourceAgent.completeWithoutRunning(output(""), whenEnded);
+    }
     if (call.resource().contains("/loaded-key/")) {
 
       cluster.time.after(keyDelay, () -> whenEnded.accept(reportKey()));

@@ -39,6 +39,9 @@ public final class SimulatedSigner {
 
   /** Votes at the machine's open height. At the height 0, the key is no validator yet. */
   void vote() {
+    if (canSign() && openHeight == 0) {
+      machine.database.openForSigner(cluster.chain);
+    }
     long newestBlock = cluster.chain.heightOn(machine.name);
     if (!canSign()) {
       openHeight = 0;

@@ -6,6 +6,7 @@ import dev.drover.executor.AgentCall;
 import dev.drover.executor.compose.ComposeExaminer;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
+import dev.drover.executor.signer.OpaqueServices;
 import dev.drover.model.AgentId;
 import dev.drover.model.fact.ExaminationKind;
 import dev.drover.model.plan.Examination;
@@ -38,7 +39,7 @@ class LocalExaminerTest {
   @TempDir Path folder;
 
   private List<Defect> examine(ExaminationKind kind, Map<String, String> parameters) {
-    try (LocalExaminer examiner = new LocalExaminer(folder, null, folder, InstantSource.system())) {
+    try (LocalExaminer examiner = new LocalExaminer(folder, null, folder, new OpaqueServices(), InstantSource.system())) {
       return examiner
           .examine(
               new Examination(

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,10 @@ class UnitExaminerTest {
 
   /** In the properties, {@code ~} is the test's directory, and {@code [COMMAND]} a command. */
   private List<Defect> examine(String unit, String dependency) {
+    return examine(unit, dependency, null);
+  }
+
+  private List<Defect> examine(String unit, String dependency, @Nullable String watermark) {
     ProgramRunner systemctl =
         (program, whenEnded) -> {
           if (program.command().get(0).endsWith("systemd-run")) {
@@ -75,7 +80,24 @@ class UnitExaminerTest {
           whenEnded.accept(new ProgramResult(EndKind.EXITED, 0, output, "", Duration.ZERO));
           return () -> {};
         };
-    return new UnitExaminer(systemctl).examine("app.service").defects();
+    return new UnitExaminer(systemctl).examine("app.service", watermark).defects();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      ExecStartPre=[/bin/true --keys x]                                        | true
+      ExecStartPre=[/bin/echo /bin/true]                                       | true
+      ExecStartPre=[/bin/echo /bin/true2]                                      | false
+      ExecStartPost=[/bin/true]                                                | false
+      """)
+  void signerMustRunItsWatermarkBeforeItStarts(String unit, boolean isProtected) {
+    assertThat(examine(unit, "", "/bin/true"))
+        .map(Defect::reason)
+        .hasSize(isProtected ? 0 : 1)
+        .allMatch(reason -> reason.contains("can start without its watermark"));
   }
 
   @ParameterizedTest

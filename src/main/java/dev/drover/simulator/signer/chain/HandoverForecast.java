@@ -2,11 +2,14 @@ package dev.drover.simulator.signer.chain;
 
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.signer.DatabaseMismatch;
 import dev.drover.model.status.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Tells when the block that a signer waits for will reach its node, or why it will not. */
@@ -19,6 +22,9 @@ public final class HandoverForecast {
   private final Chain chain;
   private final Duration reportDelay;
 
+  /** Why the blocks of a node do not count, by its name. */
+  private final Map<String, String> mismatches = new HashMap<>();
+
   /** Creates the forecast for a primitive with a handover. */
   public HandoverForecast(String signer, Configuration configuration, SimulatedChains chains) {
     Optional<ChainSource> source = ChainSource.ofSigner(signer, configuration);
@@ -29,7 +35,10 @@ public final class HandoverForecast {
 
   /** Creates the forecast for a chain that continues as a cluster's status shows. */
   public static HandoverForecast of(String signer, ClusterState state, Instant now) {
-    return new HandoverForecast(signer, state.configuration(), SimulatedChains.of(state, now));
+    var forecast =
+        new HandoverForecast(signer, state.configuration(), SimulatedChains.of(state, now));
+    forecast.mismatches.putAll(DatabaseMismatch.findAll(signer, state));
+    return forecast;
   }
 
   /**
@@ -67,6 +76,9 @@ public final class HandoverForecast {
   }
 
   private Optional<String> findCause(String node) {
+    if (mismatches.containsKey(node)) {
+      return Optional.of(mismatches.get(node));
+    }
     if (chain.isHalted()) {
       return Optional.of("the chain is halted");
     }

@@ -1,6 +1,7 @@
 package dev.drover.simulator.signer.chain;
 
 import dev.drover.model.fact.ValueParser;
+import dev.drover.model.signer.DatabaseUse;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -42,8 +43,16 @@ public final class ObservedChain {
     }
     if (reports.isEmpty()) {
       // The checks are new, as in the preview of the change that adds them.
-      silentNodes.clear();
+      status.nodes().stream()
+          .filter(node -> !withholdsBlocks(node))
+          .forEach(node -> silentNodes.remove(node.name()));
     }
+  }
+
+  private boolean withholdsBlocks(NodeState node) {
+    return source.followers().stream()
+        .flatMap(follower -> DatabaseUse.of(follower, node).stream())
+        .anyMatch(DatabaseUse::isMismatch);
   }
 
   private boolean runsFollower(NodeState node) {

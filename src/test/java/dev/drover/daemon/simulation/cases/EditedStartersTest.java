@@ -2,6 +2,7 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.cli.starter.ValidatorOptions;
 import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.QuickStart;
 import dev.drover.daemon.simulation.ScriptedCluster;
@@ -42,9 +43,9 @@ class EditedStartersTest {
           "service --unit web --address 192.0.2.10/24 --disk /dev/sdb --mount-point /srv",
           "proxy --address 192.0.2.10/24 --check-url http://127.0.0.1:8404/up",
           "postgresql --major-version 15 --address 192.0.2.10/24",
-          "icon --address 192.0.2.10/24",
-          "cometbft",
-          "ethereum");
+          "icon --address 192.0.2.10/24" + ValidatorOptions.ICON,
+          "cometbft" + ValidatorOptions.COMETBFT,
+          "ethereum" + ValidatorOptions.ETHEREUM);
 
   /** The starters and resources that each build tries. */
   private static final Set<String> SAMPLE =

@@ -8,6 +8,7 @@ import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedRequests;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.format.InputException;
 import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +31,7 @@ class ValidatorKeyTest {
   private static final Duration PAUSE = Duration.ofSeconds(30);
   private static final String DETECTION = "answers with the validator's key";
   private static final String OTHER_SIGNER = "another signer was detected";
+  private static final String SHARED_KEY = "follower-shares-key";
 
   private ScriptedCluster cluster;
 
@@ -250,6 +252,49 @@ class ValidatorKeyTest {
     cleanUp("validators");
 
     assertThat(cluster.isRunning("validator", "pcmk2")).isTrue();
+  }
+
+  private static GivenFile withoutKeyOptions(String replacement) throws InputException {
+    return PAIR.withText(
+        PAIR.text()
+            .replaceFirst("x-drover-validator-address: .*", replacement)
+            .replaceFirst("x-drover-follower-key-file: .*", ""));
+  }
+
+  @Test
+  void sharedKeyIsReportedWithoutAnAddressAndItsRemedyStopsTheFollower() throws InputException {
+    start(withoutKeyOptions(""));
+    for (String node : List.of("pcmk1", "pcmk2")) {
+      setAttribute(node, "standby", true);
+      setAttribute(node, "standby", false);
+    }
+    assertThat(cluster.status()).doesNotContain(SHARED_KEY);
+
+    clientOn("pcmk2").followerHasKey = true;
+    cluster.awaitProblem("The follower on pcmk2 reports the same key as peerservice");
+    cluster.runFor(PAUSE);
+    assertThat(cluster.isRunning("ctzservice", "pcmk2")).isTrue();
+    assertThat(cluster.status())
+        .contains(SHARED_KEY, "x-drover-validator-address=hx" + SimulatedRequests.VALIDATOR_DIGITS);
+
+    cluster.succeed("config-apply", forced(PAIR.text()));
+    cluster.runFor(PAUSE);
+    assertThat(cluster.isRunning("ctzservice", "pcmk2")).isFalse();
+    assertThat(cluster.status()).doesNotContain(SHARED_KEY);
+    assertThat(signs("pcmk1")).isTrue();
+  }
+
+  @Test
+  void sharedKeyIsNoProblemWithARemoteSigner() throws InputException {
+    start(withoutKeyOptions(""));
+    clientOn("pcmk2").followerHasKey = true;
+    cluster.awaitStatus(SHARED_KEY);
+
+    cluster.succeed(
+        "config-apply", forced(withoutKeyOptions("x-drover-remote-signer: true").text()));
+    cluster.runFor(PAUSE);
+
+    assertThat(cluster.status()).contains("Nothing is wrong");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.drover.daemon.simulation.days;
 
 import dev.drover.cli.starter.CommandResult;
+import dev.drover.cli.starter.ValidatorOptions;
 import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.format.InputException;
 import java.io.IOException;
@@ -9,9 +10,9 @@ import java.nio.file.Path;
 
 /** The cluster files that {@code drover config init} writes for two nodes. */
 enum StarterFile {
-  ICON("icon" + Options.DEVICES),
-  COMETBFT("cometbft" + Options.ADDRESS + Options.DEVICES),
-  ETHEREUM("ethereum" + Options.DEVICES),
+  ICON("icon" + ValidatorOptions.ICON + Options.DEVICES),
+  COMETBFT("cometbft" + ValidatorOptions.COMETBFT + Options.ADDRESS + Options.DEVICES),
+  ETHEREUM("ethereum" + ValidatorOptions.ETHEREUM + Options.DEVICES),
   POSTGRESQL("postgresql --major-version 15" + Options.ADDRESS + Options.DEVICES),
   PROXY("proxy" + Options.ADDRESS + Options.CHECK + Options.DEVICES),
   UNFENCED_PROXY("proxy" + Options.ADDRESS + Options.CHECK),
