@@ -44,6 +44,8 @@ resources:
       failure-timeout: 1h
       # One epoch of 384 s, in which a key votes once, and 12 s for the difference between the clocks.
       x-drover-handover-margin: 396s
+      # The unit runs this before each start, and imports its result. Only that prevents a vote which surrounds an earlier one.
+      x-drover-watermark-program: /usr/local/bin/write-watermark
     checks:
       # A validator whose beacon node stays so far behind the other one gives way. The beacon node keeps running, to catch up.
       lag:

@@ -94,7 +94,9 @@ write_cluster_file() {
     -e '/^options:/a\  x-suppress-handover-margin-too-short: An epoch of this chain has only eight slots.' \
     -e "s/advances-within: .*/advances-within: $((10 * SLOT))s/" \
     -e "s/x-drover-handover-margin: .*/x-drover-handover-margin: ${MARGIN}s/" "$SHIPPED/cluster.yaml" >"$CONFIGURATION"
-  [ -n "$HANDOVER" ] || sed -i '/handover-margin/d' "$CONFIGURATION"
+  [ -n "$WATERMARK" ] || sed -i 's/x-drover-watermark-program: .*/x-suppress-signer-without-watermark: This run shows the harm./' "$CONFIGURATION"
+  [ -n "$HANDOVER" ] || sed -i -e '/handover-margin-too-short/d' -e '/x-drover-watermark-program/d' \
+    -e 's/x-drover-handover-margin: .*/x-suppress-signer-without-handover: This run shows the harm./' "$CONFIGURATION"
 }
 
 has_joined() { grep -q "^$1: joined" "$LAB_RUN"/nodes/*/disk/upper/var/log/drover.log; }

@@ -37,7 +37,7 @@ install_units() {
   for unit in peer ctz validator; do
     first=''
     [ "$unit" != peer ] || first="$sign &"
-    printf '%s\n' '[Service]' \
+    printf '%s\n' '[Service]' StandardOutput=append:/var/lib/goloop/7e055e/db/7e055e/LOG \
       "ExecStart=/bin/sh -c 'echo $1 $unit >>/run/lab/shared/chain/starts; $first exec node $TOOLS/follow.js $unit'" >"$etc/lab/units/$unit.service"
   done
   # These units report their own blocks.
@@ -50,7 +50,7 @@ install_units() {
 
 validator_starts() {
   await pair policy apply "$POLICY"
-  await pair config apply "$POLICY/cluster.yaml"
+  await pair config apply "$(without_keys "$POLICY/cluster.yaml")"
   await find_active peer
   both_follow
 }

@@ -39,6 +39,7 @@ install_units() {
 
 write_cluster_file() {
   cat >"$LAB_RUN/shared/cluster.yaml" <<YAML
+options: {x-suppress-signer-without-handover: It signs nothing.}
 nodes: [pcmk1, pcmk2]
 defaults: {resource: {resource-stickiness: 100}}
 resources:

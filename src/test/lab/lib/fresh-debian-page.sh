@@ -11,5 +11,7 @@ adapted quick-start.md >"$LAB_RUN/quick-start.md"
 
 # The validator replaces that service. `config init` overwrites neither its files nor the passwords.
 in_node "${LAB_NODE_PREFIX}1" rm /root/cluster.yaml /root/cluster.feature
-adapted validator.md | sed 's/ --ask-passwords//' >"$LAB_RUN/validator.md"
+# The lab's clients have no keys.
+adapted validator.md | sed -E 's/ --ask-passwords//; s/--validator-address \S+/--remote-signer/; s/--follower-key-file \S+//
+  s#--data-directory \S+#--data-directory /var/lib/goloop#' >"$LAB_RUN/validator.md"
 "$LAB/bin/follow-page" "$LAB_RUN/validator.md" --section 'Set up the validator'

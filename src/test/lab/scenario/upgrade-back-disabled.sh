@@ -9,7 +9,10 @@ add_signer() {
   cat >>"$CONFIGURATION" <<'YAML'
   - primitive: signer
     agent: ocf:heartbeat:Dummy
-    options: {x-drover-handover-margin: 2s}
+    options:
+      x-drover-handover-margin: 2s
+      x-suppress-signer-without-key-check: It has no key.
+      x-suppress-signer-without-data-directory: It has no database.
     operations: {monitor: 5s}
   - clone: followers
     of:

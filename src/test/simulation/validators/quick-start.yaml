@@ -22,6 +22,12 @@ resources:
       failure-timeout: 1h
       # On another node, it signs only after a block that was made this long after its end. The clocks must be more exact.
       x-drover-handover-margin: 5s
+      # The follower's blocks count only while it has the database in this directory open.
+      x-drover-data-directory: /var/lib/goloop
+      # Each node asks its client which key it has loaded. A follower with this one is stopped until a cleanup.
+      x-drover-validator-address: hx2f48b49ca5e8990fddea4d901dc22cd993322ee8
+      # The follower does not start while this file is missing, or names that address.
+      x-drover-follower-key-file: /etc/goloop/follower.json
     checks:
       # A validator whose blocks stop, or fall behind those of the follower, has failed. A halted chain restarts nothing.
       block: {http: http://127.0.0.1:9000/api/v3, block-time: icon, interval: 5s, advances-within: 30s, max-behind: 3min}

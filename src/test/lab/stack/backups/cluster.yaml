@@ -13,7 +13,7 @@ resources:
   - {primitive: cache, agent: "systemd:cache", operations: {monitor: 30s}}
   - {primitive: queue, agent: "systemd:queue", operations: {monitor: 30s}}
   - {primitive: indexer, agent: "systemd:indexer", operations: {monitor: 30s}}
-  - {primitive: signer, agent: "systemd:signer", operations: {monitor: 30s}}
+  - {primitive: signer, agent: "systemd:signer", options: {x-suppress-signer-without-handover: It signs nothing.}, operations: {monitor: 30s}}
   - {primitive: shop, agent: "systemd:shop", operations: {monitor: 30s}}
   - primitive: address
     agent: ocf:heartbeat:IPaddr2

@@ -3,7 +3,8 @@
 
 set_up() {
   # Pacemaker has neither health checks nor the handover.
-  cp "$CHECKOUT/src/test/simulation/validators/unprotected/validator-pair.yaml" "$LAB_RUN/cluster.yaml"
+  sed '/^options:/a\  x-suppress-signer-without-handover: It signs nothing.' \
+    "$CHECKOUT/src/test/simulation/validators/unprotected/validator-pair.yaml" >"$LAB_RUN/cluster.yaml"
   in_client ip addr add "$PUBLIC_NET.250/24" dev service
   in_client "$LAB/bin/client" "$PUBLIC_NET.11" "$SERVICE_PORT" >"$LAB_RUN/peer-answers" &
 }

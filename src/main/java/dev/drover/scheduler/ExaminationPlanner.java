@@ -178,7 +178,8 @@ public final class ExaminationPlanner {
     }
     DataDirectory directory = dataDirectories.get(primitive.name());
     if (isIdle && directory != null) {
-      all.add(create(ExaminationKind.DATABASE, primitive, parameters, directory.toVariables()));
+      Map<String, String> project = primitive.agent().isComposeProject() ? parameters : Map.of();
+      all.add(create(ExaminationKind.DATABASE, primitive, project, directory.toVariables()));
     }
     if (primitive.agent().standard().equals("ocf")
         && (isIdle || scopeOf(primitive) == ExaminationScope.ALWAYS)) {

@@ -39,7 +39,9 @@ final class LaunchView {
   Place locate(Path path) {
     List<Mount> mounts = launch.mounts();
     if (mounts == null) {
-      return new OnMachine(path);
+      // A wrapper may pass the path on to a container.
+      Path parent = path.getParent();
+      return parent != null && Files.exists(parent) ? new OnMachine(path) : new Unknown();
     }
     Path wanted = path.normalize();
     if (mounts.contains(Mount.ANYTHING) || hasMountBelow(wanted, mounts)) {

@@ -100,7 +100,7 @@ class IncompleteSignerTest {
             .replace("KEY_ADDRESS", "hx" + SimulatedRequests.VALIDATOR_DIGITS)
             .replace("FILE", "/etc/follower.json"));
     expect(0, directoryOption.replace("DIRECTORY", "/data") + " --wait=1min");
-    assertThat(expect(0, "status")).doesNotContain("signer-without");
+    assertThat(expect(0, "status")).doesNotContain("drover resource meta");
     assertThat(cluster.simulation().agentCalls.stream().skip(calls))
         .noneMatch(call -> call.matches("(stop|start) validator.*"));
   }
@@ -114,16 +114,16 @@ class IncompleteSignerTest {
 
     expect(0, "cluster restore " + backup);
 
-    assertThat(expect(0, "status")).contains("signer-without-key-check");
+    assertThat(expect(0, "status")).contains("names neither the validator's address");
   }
 
   @Test
   void suppressionAcceptsTheProblemToo() throws IOException {
     expect(0, "config apply --force --wait=3min " + starterWithout("[a-z-]+"));
-    assertThat(expect(0, "status")).contains("signer-without-handover");
+    assertThat(expect(0, "status")).contains("has no handover");
 
     expect(0, "resource meta validator x-suppress-signer-without-handover=signs-nothing");
 
-    assertThat(expect(0, "status")).doesNotContain("signer-without-handover");
+    assertThat(expect(0, "status")).doesNotContain("has no handover");
   }
 }

@@ -26,7 +26,12 @@ abstract class SignerAndWebCluster {
   static final String DEVICE =
       "  - {primitive: switch, agent: \"stonith:fence_ring\", parameters: {pcmk_host_list: a b}}\n";
   static final String HEAD =
-      "cluster: ring\ndefaults: {resource: {resource-stickiness: 1}}\nnodes: [a, b]\nresources:\n";
+      """
+      cluster: ring
+      defaults: {resource: {resource-stickiness: 1, x-suppress-signer-without-handover: a test}}
+      nodes: [a, b]
+      resources:
+      """;
   static final String FILE = HEAD + DEVICE + SIGNER + WEB;
   static final String GROUPED =
       HEAD

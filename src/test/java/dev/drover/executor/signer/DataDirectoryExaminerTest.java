@@ -69,6 +69,7 @@ class DataDirectoryExaminerTest {
       ICON     | goloop server start --node_dir ~/home                        | in ~/home, not
       ICON     | goloop server start --node_dir $DIRECTORY                    | assumed
       ICON     | goloop server start --node_dir data                          | assumed
+      ICON     | goloop-in-docker --node_dir ~/goloop/data                    | assumed
       ICON     | start-validator                                              | assumed
       COMETBFT | cometbft start --home ~/home                                 | passed
       COMETBFT | cometbft start --home ~/shared                               | passed

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -53,8 +54,13 @@ class LocalDatabaseInspectorTest {
   }
 
   @AfterEach
-  void stopClients() {
+  void stopClientsAndRemoveTheirLinks() throws IOException {
     clients.forEach(StandInClient::close);
+    try (Stream<Path> entries = Files.walk(processes)) {
+      for (Path link : entries.filter(Files::isSymbolicLink).toList()) {
+        Files.delete(link);
+      }
+    }
   }
 
   private StandInClient start(String resource, String wrapper, String script) throws IOException {

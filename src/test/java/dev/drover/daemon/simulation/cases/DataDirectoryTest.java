@@ -115,7 +115,7 @@ class DataDirectoryTest {
 
     String cause =
         "follower on %s has its database in /srv/copy, not in /var/lib/goloop".formatted(backup);
-    assertThat(status()).contains("follower-database-differs", cause).doesNotContain(READY);
+    assertThat(status()).contains(cause, "Its blocks do not count").doesNotContain(READY);
     CommandResponse response = switchOver();
     assertThat(response.exitCode()).isEqualTo(CommandResponse.REJECTED);
     assertThat(response.text()).contains(cause);
@@ -131,7 +131,7 @@ class DataDirectoryTest {
     cluster.cutPower(active);
     cluster.runFor(LONG_WAIT);
     assertThat(signs(backup)).isFalse();
-    assertThat(status()).contains("handover-stalled", "has its database in /srv/copy");
+    assertThat(status()).contains("reports no block time that counts", "has its database in /srv/copy");
 
     databaseOn(backup).repair();
     cluster.await("the backup signs", () -> signs(backup));
@@ -160,7 +160,7 @@ class DataDirectoryTest {
     cluster.runFor(LONG_WAIT);
 
     assertThat(status())
-        .contains("signer-database-differs", "validator on " + active + " has its database in");
+        .contains("validator on " + active + " has its database in /srv/copy");
     assertThat(cluster.countCalls("stop")).isEqualTo(stops);
   }
 
@@ -187,7 +187,7 @@ class DataDirectoryTest {
     databaseOn(backup).isHidden = true;
     examineBackupWith(null);
     assertThat(status())
-        .contains("database-unconfirmed", "cannot see whether follower on " + backup, READY);
+        .contains("cannot see whether follower on " + backup, READY);
 
     cluster.cutPower(active);
 

@@ -31,7 +31,7 @@ class ValidatorKeyTest {
   private static final Duration PAUSE = Duration.ofSeconds(30);
   private static final String DETECTION = "answers with the validator's key";
   private static final String OTHER_SIGNER = "another signer was detected";
-  private static final String SHARED_KEY = "follower-shares-key";
+  private static final String SHARED_KEY = "reports the same key";
 
   private ScriptedCluster cluster;
 
