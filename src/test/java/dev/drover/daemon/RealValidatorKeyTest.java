@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.drover.executor.signer.StandInClient;
 import dev.drover.levels.TestLevel;
+import dev.drover.model.signer.DatabaseLayout;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -88,9 +91,13 @@ class RealValidatorKeyTest {
   }
 
   private void applyFile() throws Exception {
+    applyFile("");
+  }
+
+  private void applyFile(String furtherOptions) throws Exception {
     cluster.applyConfiguration(
         FILE.formatted(
-            ADDRESS,
+            ADDRESS + furtherOptions,
             keyFile,
             server.getAddress().getPort(),
             TestEnvironment.OWN_NODE,
@@ -111,13 +118,15 @@ class RealValidatorKeyTest {
                 && cluster.isIdle());
   }
 
-  private void switchOver() throws Exception {
+  private CommandResponse requestSwitchover() throws Exception {
     OperatorRequest.Encoded request =
         new OperatorRequest.BeginSwitchover("signer", "b", Duration.ofMinutes(5), true, false)
             .encode();
-    cluster.waitUntil(
-        "the switchover begins",
-        () -> cluster.sendCommand(request.verb(), request.arguments().values()).succeeded());
+    return cluster.sendCommand(request.verb(), request.arguments().values());
+  }
+
+  private void switchOver() throws Exception {
+    cluster.waitUntil("the switchover begins", () -> requestSwitchover().succeeded());
   }
 
   @Test
@@ -143,6 +152,34 @@ class RealValidatorKeyTest {
     assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(INTERVAL);
     assertThat(cluster.status()).contains("follower on b answered with the validator's key");
     assertThat(cluster.isRunning("signer", "a")).isTrue();
+  }
+
+  @Test
+  @SuppressWarnings("try") // the clients only have to run
+  void signerMovesOnlyToAFollowerThatHasItsDatabaseOpen() throws Exception {
+    Path data = folder.toRealPath().resolve("data");
+    Path copy = data.resolveSibling("copy");
+    writeKeyFile(OTHER_ADDRESS);
+    applyFile();
+    awaitSignerOn("a");
+
+    try (var signer = startClient("a/signer", data)) {
+      try (var follower = startClient("b/follower", copy)) {
+        applyFile(", x-drover-data-directory: " + data);
+        String cause = "follower on b has its database in %s, not in %s".formatted(copy, data);
+        cluster.waitUntil(cause, () -> cluster.status().replaceAll("\\s+", " ").contains(cause));
+        assertThat(requestSwitchover().text()).contains(cause);
+      }
+      try (var follower = startClient("b/follower", data)) {
+        switchOver();
+        awaitSignerOn("b");
+      }
+    }
+    assertThat(folder.resolve("calls")).content().containsOnlyOnce("start signer a");
+  }
+
+  private static StandInClient startClient(String resource, Path directory) throws IOException {
+    return new StandInClient(resource, "", StandInClient.open(DatabaseLayout.ICON, directory));
   }
 
   @Test

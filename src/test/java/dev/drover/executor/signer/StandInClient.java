@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A real process that keeps the files of a blockchain's client open. */
-final class StandInClient implements AutoCloseable {
+public final class StandInClient implements AutoCloseable {
   private static final List<String> DATABASE_FILES =
       List.of("LOCK", "LOG", "MANIFEST-000000", "000001.log");
 
@@ -24,7 +24,7 @@ final class StandInClient implements AutoCloseable {
    * @param wrapper a command that runs the shell, such as {@code unshare --mount}; may be empty
    * @param script what bash does before it waits
    */
-  StandInClient(String resource, String wrapper, String script) throws IOException {
+  public StandInClient(String resource, String wrapper, String script) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder("bash", "-c", "(%s bash -ec \"$SCRIPT\" &); read -r".formatted(wrapper));
     builder.environment().put("SCRIPT", script + "\necho $$; exec sleep 600");
@@ -38,7 +38,7 @@ final class StandInClient implements AutoCloseable {
   }
 
   /** Returns a script that opens the files which the real client has open in a data directory. */
-  static String open(DatabaseLayout layout, Object directory) {
+  public static String open(DatabaseLayout layout, Object directory) {
     List<String> commands = new ArrayList<>();
     for (String file : filesOf(layout)) {
       String path = directory + "/" + file;
