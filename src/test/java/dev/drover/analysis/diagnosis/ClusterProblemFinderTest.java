@@ -568,6 +568,7 @@ class ClusterProblemFinderTest {
   void serviceThatNodeStartsAtBoot() throws InputException {
     start(
         """
+        options: {x-suppress-signer-without-handover: They sign nothing.}
         nodes: [a, b]
         resources:
           - group: ledger

@@ -23,7 +23,7 @@ final class PacemakerGuide {
           new String[] {"resource op defaults timeout=25s", "applied"},
           new String[] {"resource op defaults", "timeout: 25s"},
           new String[] {
-            "resource create peerservice service:peer op monitor interval=1min meta x-suppress-signer-without-handover=untested", "applied"
+            "resource create peerservice service:peer op monitor interval=1min --force", "applied"
           },
           new String[] {
             "resource create ctzservice service:ctz op monitor interval=1min", "applied"

@@ -389,10 +389,7 @@ class HandoverEnforcerTest {
   @Test
   void followerWithTheKeyThatTheRulesLeaveRunningCountsAsAnotherSigner() throws Exception {
     String address = "hx" + "a".repeat(40);
-    Configuration named =
-        edited(
-            file ->
-                file.replace("margin: 5s", "margin: 5s, x-drover-validator-address: " + address));
+    Configuration named = edited(file -> file.replaceFirst("hx\\w{40}", address));
     RuleEngine rules =
         TestRuleEngines.withoutRule(
             RuleEngine.load(Path.of("rules")),

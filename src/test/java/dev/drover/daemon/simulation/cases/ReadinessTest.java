@@ -141,7 +141,12 @@ class ReadinessTest {
   void laggingBackupIsReportedWithinSecondsOfItsHeight() throws Exception {
     // Without the handover, only the policy notices the lag.
     GivenFile shipped = GivenFile.at(LAGGING_BACKUP);
-    GivenFile file = shipped.withText(shipped.text().replace("x-drover-handover-margin: 5s", ""));
+    GivenFile file =
+        shipped.withText(
+            shipped
+                .text()
+                .replace("x-drover-handover-margin: 5s", "x-suppress-signer-without-handover: a test")
+                .replaceAll("x-drover-(data-directory|validator-address|follower-key-file): .*", ""));
     try (ScriptedCluster cluster = start(Setup.of(1, file, Set.of()), file.text())) {
       awaitStatus(cluster, READY);
       Runnable catchUp = cluster.begin(Kind.LAG, "pcmk2");
