@@ -87,7 +87,8 @@ class DiagnosisRulesTest {
         finds("signer-without-key-check ADD_KEY_OPTIONS", signer("cometbft", "")),
         finds("signer-without-key-check ADD_FOLLOWER_KEY_FILE", signer("icon", "address")),
         finds("", signer("icon", "address keyFile follower directory")),
-        finds("signer-without-data-directory ADD_DATA_DIRECTORY", signer("icon", "remote follower")),
+        finds(
+            "signer-without-data-directory ADD_DATA_DIRECTORY", signer("icon", "remote follower")),
         finds("signer-without-watermark ADD_WATERMARK", signer("ethereum", "follower")),
         finds("", signer("ethereum", "watermark"), signer("ethereum", "remote")),
         finds("starts-at-boot RUN_COMMAND", new ObservedAutostart("web", "a", "true")),

@@ -49,7 +49,8 @@ class BuiltInChecksTest {
   private static final String REMOTE_SIGNER = "x-drover-remote-signer: true";
   private static final String WITH_ADDRESS =
       besideMargin("x-drover-validator-address: hx" + "a".repeat(40));
-  private static final String WITH_WATERMARK = besideMargin("x-drover-watermark-program: /bin/mark");
+  private static final String WITH_WATERMARK =
+      besideMargin("x-drover-watermark-program: /bin/mark");
   private static final String SHORT_TIMEOUTS =
       "defaults: => defaults:\n  operation: {timeout: 20s}";
   private static final String NO_FENCING = "option: fencing-enabled: false";
@@ -455,7 +456,12 @@ class BuiltInChecksTest {
               .unless(ofWeb("x-handover-margin: 5s"))
               .butNot("systemd:web => systemd:validator-exporter")
               .butNot("systemd:web => systemd:peertube"),
-          reports("signer-without-handover", "p", CLONED_UNIT, "systemd:p => systemd:peer", "clone-max: 2 => clone-max: 1")
+          reports(
+                  "signer-without-handover",
+                  "p",
+                  CLONED_UNIT,
+                  "systemd:p => systemd:peer",
+                  "clone-max: 2 => clone-max: 1")
               .unless("clone-max: 1 => clone-max: 2"),
           reports("signer-without-handover", "web", ofWeb("x-drover-other-signer-exit-codes: 2"))
               .butNot(WEB_SIGNS),
@@ -468,17 +474,32 @@ class BuiltInChecksTest {
               .unless(besideMargin("x-drover-follower-key-file: /key.json")),
           reports("signer-without-key-check", "db", DB_SIGNS, ICON_FOLLOWER)
               .unless(besideMargin(REMOTE_SIGNER)),
-          reports("signer-without-data-directory", "web", WEB_SIGNS, ICON_FOLLOWER, besideMargin(REMOTE_SIGNER))
+          reports(
+                  "signer-without-data-directory",
+                  "web",
+                  WEB_SIGNS,
+                  ICON_FOLLOWER,
+                  besideMargin(REMOTE_SIGNER))
               .fixed()
               .butNot(WEB_SIGNS, ETHEREUM_FOLLOWER),
-          reports("signer-without-data-directory", "db", DB_SIGNS, checkOfWeb("block-time: cometbft"))
+          reports(
+                  "signer-without-data-directory",
+                  "db",
+                  DB_SIGNS,
+                  checkOfWeb("block-time: cometbft"))
               .butNot(DB_SIGNS, checkOfDb("block-time: cometbft")),
           reports("signer-without-watermark", "web", WEB_SIGNS, ETHEREUM_FOLLOWER)
               .fixed()
               .unless(besideMargin(REMOTE_SIGNER))
               .butNot(WEB_SIGNS, ICON_FOLLOWER),
-          reports("watermark-not-in-unit", "web", WEB_SIGNS, WITH_WATERMARK, unit("simple", "/bin/mark2", "", 0))
-              .butNot(WEB_SIGNS, WITH_WATERMARK, unit("simple", "/bin/mark keys ; /bin/sign", "", 0))
+          reports(
+                  "watermark-not-in-unit",
+                  "web",
+                  WEB_SIGNS,
+                  WITH_WATERMARK,
+                  unit("simple", "/bin/mark2", "", 0))
+              .butNot(
+                  WEB_SIGNS, WITH_WATERMARK, unit("simple", "/bin/mark keys ; /bin/sign", "", 0))
               .butNot(WEB_SIGNS, unit("simple", "/bin/sign", "", 0)),
           reports(
                   "protection-absent",

@@ -14,7 +14,9 @@ import picocli.CommandLine.Option;
       "Write a starter for a validator of Ethereum.",
       "The default ports are those of Lodestar."
     },
-    footer = "  drover config init ethereum --output-dir ./ethereum --watermark-program /usr/local/bin/write-watermark" + StarterCommand.EXAMPLE_PAIR)
+    footer =
+        "  drover config init ethereum --output-dir ./ethereum --watermark-program /usr/local/bin/write-watermark"
+            + StarterCommand.EXAMPLE_PAIR)
 final class EthereumStarterCommand extends StarterCommand {
   private static final long MAINNET_GENESIS = 1_606_824_023;
   private static final String WATERMARK = "--watermark-program";

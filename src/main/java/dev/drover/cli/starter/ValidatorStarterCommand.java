@@ -48,9 +48,10 @@ abstract class ValidatorStarterCommand extends StarterCommand {
   @Command(
       name = "icon",
       description = "Write a starter for a validator of ICON.",
-      footer = "  drover config init icon --output-dir ./icon --data-directory /var/lib/goloop"
-          + " --validator-address hx2f48b49ca5e8990fddea4d901dc22cd993322ee8 --follower-key-file /etc/goloop/follower.json"
-          + EXAMPLE_PAIR)
+      footer =
+          "  drover config init icon --output-dir ./icon --data-directory /var/lib/goloop"
+              + " --validator-address hx2f48b49ca5e8990fddea4d901dc22cd993322ee8 --follower-key-file /etc/goloop/follower.json"
+              + EXAMPLE_PAIR)
   static final class Icon extends ValidatorStarterCommand {
     @Option(
         names = "--rpc-port",
@@ -69,7 +70,9 @@ abstract class ValidatorStarterCommand extends StarterCommand {
   @Command(
       name = "cometbft",
       description = "Write a starter for a validator of a CometBFT chain.",
-      footer = "  drover config init cometbft --output-dir ./cometbft --data-directory /var/lib/cometbft/data --remote-signer" + EXAMPLE_PAIR)
+      footer =
+          "  drover config init cometbft --output-dir ./cometbft --data-directory /var/lib/cometbft/data --remote-signer"
+              + EXAMPLE_PAIR)
   static final class CometBft extends ValidatorStarterCommand {
     @Option(
         names = "--rpc-port",

@@ -21,7 +21,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Reads in {@code /proc} which databases some processes have open, at one moment. Its methods block.
+ * Reads in {@code /proc} which databases some processes have open, at one moment. Its methods
+ * block.
  *
  * <p>Only files that are open for writing count, so a backup is no client. Directories are compared
  * by their identity: a container has other paths, and a copy made of hard links has the same files.

@@ -36,8 +36,7 @@ final class UnitQueries {
   /** Returns the ids of the running containers that its commands identify. */
   CompletableFuture<List<String>> findContainers() {
     return listLaunched()
-        .thenApply(
-            all -> all.stream().flatMap(UnitQueries::selectOwn).map(Container::id).toList());
+        .thenApply(all -> all.stream().flatMap(UnitQueries::selectOwn).map(Container::id).toList());
   }
 
   private static Stream<Container> selectOwn(Launched launched) {

@@ -25,8 +25,7 @@ public record KeyEndpoint(
   public static List<KeyEndpoint> in(Configuration configuration) {
     return SignerConfig.in(configuration).stream()
         .filter(
-            signer ->
-                !signer.hasRemoteSigner() && KeyMistake.find(signer, configuration).isEmpty())
+            signer -> !signer.hasRemoteSigner() && KeyMistake.find(signer, configuration).isEmpty())
         .flatMap(signer -> of(signer, configuration).stream())
         .toList();
   }

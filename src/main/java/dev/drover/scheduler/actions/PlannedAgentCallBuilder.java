@@ -131,7 +131,8 @@ public final class PlannedAgentCallBuilder {
     // These variables count for the digest, but agents reject parameters that they do not know.
     input
         .operationParameters()
-        .forEach((name, value) -> (DataDirectory.isVariable(name) ? meta : values).put(name, value));
+        .forEach(
+            (name, value) -> (DataDirectory.isVariable(name) ? meta : values).put(name, value));
     Set<String> operationOnly = new TreeSet<>(values.keySet());
     values.putAll(input.parameters());
     operationOnly.removeAll(input.parameters().keySet());

@@ -45,7 +45,8 @@ public final class PrimitiveSettings {
     nodes = new NodeTable(state, new ImpliedResources(state), now);
     definitions = new ResourceDefinitions(resources, state, now);
     operations = new OperationFacts(configuration.operationDefaults(), now);
-    parameters = new AgentParameterResolver(configuration, nodes, new OperationFacts(List.of(), now), now);
+    parameters =
+        new AgentParameterResolver(configuration, nodes, new OperationFacts(List.of(), now), now);
   }
 
   public Collection<PrimitiveDefinition> primitives() {

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that no change adds a signer without its protections, and that a stored one still works. */
+/**
+ * Tests that no change adds a signer without its protections, and that a stored one still works.
+ */
 @Tag(TestLevel.SWEEPS)
 class IncompleteSignerTest {
   private static final String STARTER = "src/test/simulation/validators/quick-start.yaml";

@@ -45,7 +45,8 @@ class ShippedStartersTest {
             .orElseThrow()
             .group(1);
 
-    // Saved stories and seeds depend on the names in this file, and the simulated key has one address.
+    // Saved stories and seeds depend on the names in this file, and the simulated key has one
+    // address.
     assertGenerated(
         Path.of("src/test/simulation/validators/quick-start.yaml"),
         arguments

@@ -97,7 +97,10 @@ class StrictStartersTest {
   @Test
   void validatorAndFollowerAsComposeProjects() throws IOException {
     assertStrict(
-        "icon --unit compose:icon --follower-unit compose:/etc/icon/follower" + ValidatorOptions.ICON + PAIR, SHARED_POWER);
+        "icon --unit compose:icon --follower-unit compose:/etc/icon/follower"
+            + ValidatorOptions.ICON
+            + PAIR,
+        SHARED_POWER);
 
     assertThat(folder.resolve("cluster.yaml"))
         .content()

@@ -39,7 +39,8 @@ class LocalExaminerTest {
   @TempDir Path folder;
 
   private List<Defect> examine(ExaminationKind kind, Map<String, String> parameters) {
-    try (LocalExaminer examiner = new LocalExaminer(folder, null, folder, new OpaqueServices(), InstantSource.system())) {
+    try (LocalExaminer examiner =
+        new LocalExaminer(folder, null, folder, new OpaqueServices(), InstantSource.system())) {
       return examiner
           .examine(
               new Examination(

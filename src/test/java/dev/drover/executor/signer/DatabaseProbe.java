@@ -54,6 +54,9 @@ public final class DatabaseProbe {
     String verdict = result.equals(ExaminationResult.PASSED) ? "passed" : result.assumption();
     return use.toAttribute()
         + "; "
-        + result.defects().stream().map(ExaminationResult.Defect::reason).findFirst().orElse(verdict);
+        + result.defects().stream()
+            .map(ExaminationResult.Defect::reason)
+            .findFirst()
+            .orElse(verdict);
   }
 }

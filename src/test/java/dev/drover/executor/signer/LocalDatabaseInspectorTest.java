@@ -92,7 +92,8 @@ class LocalDatabaseInspectorTest {
   private Inspection inspect(DatabaseLayout layout, Path directory) {
     Duration time = Duration.ofSeconds(10);
     AgentId agent = AgentId.parse("ocf:test:service");
-    AgentCall monitor = new AgentCall(agent, FOLLOWER, Task.MONITOR, time, time, Map.of(), Map.of());
+    AgentCall monitor =
+        new AgentCall(agent, FOLLOWER, Task.MONITOR, time, time, Map.of(), Map.of());
     return new LocalDatabaseInspector(processes, new OpaqueServices())
         .of(monitor, new DataDirectory(directory.toString(), layout));
   }

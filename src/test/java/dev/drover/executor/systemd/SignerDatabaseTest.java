@@ -116,7 +116,8 @@ class SignerDatabaseTest {
   }
 
   private static void awaitDatabase(String name) throws Exception {
-    runInside("until [ -e /run/chain/%s/7e055e/db/7e055e/LOCK ]; do sleep 0.1; done".formatted(name));
+    runInside(
+        "until [ -e /run/chain/%s/7e055e/db/7e055e/LOCK ]; do sleep 0.1; done".formatted(name));
   }
 
   private static String runInside(String script) throws Exception {

@@ -89,7 +89,8 @@ class DataDirectoryTest {
 
   private void examineBackupWith(@Nullable ExaminationResult result) {
     cluster.machine(backup).examinations.results =
-        each -> each.subject().kind() == ExaminationKind.DATABASE ? result : ExaminationResult.PASSED;
+        each ->
+            each.subject().kind() == ExaminationKind.DATABASE ? result : ExaminationResult.PASSED;
     cluster.runFor(LONG_WAIT);
   }
 
@@ -131,7 +132,8 @@ class DataDirectoryTest {
     cluster.cutPower(active);
     cluster.runFor(LONG_WAIT);
     assertThat(signs(backup)).isFalse();
-    assertThat(status()).contains("reports no block time that counts", "has its database in /srv/copy");
+    assertThat(status())
+        .contains("reports no block time that counts", "has its database in /srv/copy");
 
     databaseOn(backup).repair();
     cluster.await("the backup signs", () -> signs(backup));
@@ -159,8 +161,7 @@ class DataDirectoryTest {
     databaseOn(active).moveSigner(cluster.simulation.chain);
     cluster.runFor(LONG_WAIT);
 
-    assertThat(status())
-        .contains("validator on " + active + " has its database in /srv/copy");
+    assertThat(status()).contains("validator on " + active + " has its database in /srv/copy");
     assertThat(cluster.countCalls("stop")).isEqualTo(stops);
   }
 
@@ -186,8 +187,7 @@ class DataDirectoryTest {
     start(STARTER.text());
     databaseOn(backup).isHidden = true;
     examineBackupWith(null);
-    assertThat(status())
-        .contains("cannot see whether follower on " + backup, READY);
+    assertThat(status()).contains("cannot see whether follower on " + backup, READY);
 
     cluster.cutPower(active);
 

@@ -145,8 +145,10 @@ class ReadinessTest {
         shipped.withText(
             shipped
                 .text()
-                .replace("x-drover-handover-margin: 5s", "x-suppress-signer-without-handover: a test")
-                .replaceAll("x-drover-(data-directory|validator-address|follower-key-file): .*", ""));
+                .replace(
+                    "x-drover-handover-margin: 5s", "x-suppress-signer-without-handover: a test")
+                .replaceAll(
+                    "x-drover-(data-directory|validator-address|follower-key-file): .*", ""));
     try (ScriptedCluster cluster = start(Setup.of(1, file, Set.of()), file.text())) {
       awaitStatus(cluster, READY);
       Runnable catchUp = cluster.begin(Kind.LAG, "pcmk2");
