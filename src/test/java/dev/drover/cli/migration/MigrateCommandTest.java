@@ -378,11 +378,8 @@ class MigrateCommandTest {
       assertThat(cluster.status()).doesNotContain("peer", "migration");
 
       Files.writeString(
-          folder.resolve("made/cluster.yaml"),
-          read("made/cluster.yaml")
-              .replace(
-                  "  pacemaker-migration:",
-                  "  x-suppress-signer-without-handover: It signs nothing.\n  pacemaker-migration:"));
+          folder.resolve("cib.xml"),
+          cib.replace("web_REPL_INFO", "x-suppress-signer-without-handover"));
       assertThat(run(command)).startsWith("0\n");
     }
   }

@@ -422,7 +422,7 @@ class HandoverEnforcerTest {
   void detectionUnderAFormerNameLastsUntilACleanupOfTheNewOne() throws Exception {
     fixture.controller.configurationChanged(
         edited(
-            file -> file.replace("margin: 5s", "margin: 5s, x-drover-other-signer-exit-codes: 2")),
+            file -> file.replace("refuse-foreign-starts: true", "other-signer-exit-codes: 2")),
         fixture.now);
     fixture.finishOperations();
     detectOtherSigner("former");
