@@ -17,6 +17,7 @@ import dev.drover.model.fact.ObservedNode;
 import dev.drover.model.fact.ObservedOtherSigner;
 import dev.drover.model.fact.ObservedOverdueOperation;
 import dev.drover.model.fact.ObservedResource;
+import dev.drover.model.fact.ObservedSigner;
 import dev.drover.model.fact.ObservedStop;
 import dev.drover.model.fact.ObservedWait;
 import dev.drover.model.fact.SignerSetup;
@@ -83,7 +84,9 @@ class DiagnosisRulesTest {
             new ObservedFencing("a", "it is lost", "timeout")),
         finds("node-unfenced CONFIRM_FENCING", new ObservedDeparture("a", "web", true)),
         finds("node-unfenced START_DAEMON", new ObservedDeparture("a", "web", false)),
-        finds("signer-without-handover ADD_HANDOVER", SignerSetup.withoutHandover("web")),
+        finds(
+            "signer-without-handover ADD_HANDOVER",
+            ObservedSigner.of(SignerSetup.withoutHandover("web"))),
         finds("signer-without-key-check ADD_KEY_OPTIONS", signer("cometbft", "")),
         finds("signer-without-key-check ADD_FOLLOWER_KEY_FILE", signer("icon", "address")),
         finds("", signer("icon", "address keyFile follower directory")),
@@ -216,7 +219,7 @@ class DiagnosisRulesTest {
   }
 
   private static Object signer(String chain, String flags) {
-    return new SignerSetup(
+    return new ObservedSigner(
         "web",
         true,
         chain,

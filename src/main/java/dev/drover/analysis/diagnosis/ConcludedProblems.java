@@ -5,13 +5,14 @@ import dev.drover.format.ShellCommand;
 import dev.drover.model.NaturalOrder;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.fact.ObservedSigner;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.ClusterAssessment.NodeProblem;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.ProblemText;
 import dev.drover.model.problem.RemedyKind;
-import dev.drover.scheduler.signer.SignerSetups;
+import dev.drover.model.signer.SignerSetups;
 import dev.drover.verification.SignerChecks;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,7 +46,7 @@ final class ConcludedProblems {
                 new NodeObservations(observation).toFacts(),
                 new ResourceObservations(observation).toFacts(),
                 new FailureObservations(observation).toFacts(),
-                List.<Object>copyOf(SignerSetups.in(configuration)))
+                SignerSetups.in(configuration).stream().<Object>map(ObservedSigner::of).toList())
             .flatMap(List::stream)
             .distinct()
             .toList();

@@ -1,10 +1,10 @@
 package dev.drover.controller.signer;
 
 import dev.drover.model.fact.ValueParser;
-import dev.drover.model.signer.DatabaseMismatch;
 import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.DatabaseMismatch;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.RememberedAttributes;
 import java.time.Instant;

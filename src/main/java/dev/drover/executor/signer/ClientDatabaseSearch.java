@@ -7,7 +7,7 @@ import dev.drover.executor.ResourceProcessTag;
 import dev.drover.executor.container.ServiceQueries;
 import dev.drover.executor.signer.OpenDatabases.Found;
 import dev.drover.model.signer.DataDirectory;
-import dev.drover.model.signer.DatabaseUse;
+import dev.drover.model.status.DatabaseUse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

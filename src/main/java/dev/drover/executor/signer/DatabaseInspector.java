@@ -2,7 +2,7 @@ package dev.drover.executor.signer;
 
 import dev.drover.executor.AgentCall;
 import dev.drover.model.signer.DataDirectory;
-import dev.drover.model.signer.DatabaseUse;
+import dev.drover.model.status.DatabaseUse;
 import java.util.concurrent.CompletableFuture;
 
 /** Port: finds out which database a client on this machine has open. */

@@ -8,7 +8,7 @@ import dev.drover.executor.check.OtherNodes;
 import dev.drover.executor.process.TaskTimer;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.signer.DataDirectory;
-import dev.drover.model.signer.DatabaseUse;
+import dev.drover.model.status.DatabaseUse;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;

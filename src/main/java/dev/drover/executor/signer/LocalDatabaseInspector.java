@@ -5,7 +5,7 @@ import dev.drover.executor.container.ServiceQueries;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.PrintableText;
 import dev.drover.model.signer.DataDirectory;
-import dev.drover.model.signer.DatabaseUse;
+import dev.drover.model.status.DatabaseUse;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;

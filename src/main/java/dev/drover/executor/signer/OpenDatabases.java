@@ -2,7 +2,7 @@ package dev.drover.executor.signer;
 
 import dev.drover.model.signer.DataDirectory;
 import dev.drover.model.signer.DatabaseLayout;
-import dev.drover.model.signer.DatabaseUse;
+import dev.drover.model.status.DatabaseUse;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

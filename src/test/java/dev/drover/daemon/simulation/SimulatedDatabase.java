@@ -3,7 +3,7 @@ package dev.drover.daemon.simulation;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.signer.DatabaseInspector;
 import dev.drover.model.signer.DataDirectory;
-import dev.drover.model.signer.DatabaseUse;
+import dev.drover.model.status.DatabaseUse;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 

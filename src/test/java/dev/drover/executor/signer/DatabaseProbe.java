@@ -10,7 +10,7 @@ import dev.drover.model.AgentId;
 import dev.drover.model.plan.ExaminationResult;
 import dev.drover.model.signer.DataDirectory;
 import dev.drover.model.signer.DatabaseLayout;
-import dev.drover.model.signer.DatabaseUse;
+import dev.drover.model.status.DatabaseUse;
 import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.List;

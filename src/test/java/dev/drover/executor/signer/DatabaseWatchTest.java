@@ -12,7 +12,7 @@ import dev.drover.fencing.ManualTimer;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.signer.DataDirectory;
-import dev.drover.model.signer.DatabaseUse;
+import dev.drover.model.status.DatabaseUse;
 import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -2,8 +2,8 @@ package dev.drover.simulator.signer.chain;
 
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.signer.DatabaseMismatch;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.DatabaseMismatch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

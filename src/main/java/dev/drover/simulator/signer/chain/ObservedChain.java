@@ -1,8 +1,8 @@
 package dev.drover.simulator.signer.chain;
 
 import dev.drover.model.fact.ValueParser;
-import dev.drover.model.signer.DatabaseUse;
 import dev.drover.model.status.ClusterMemory;
+import dev.drover.model.status.DatabaseUse;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
 import java.time.Duration;

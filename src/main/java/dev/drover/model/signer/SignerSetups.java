@@ -1,4 +1,4 @@
-package dev.drover.scheduler.signer;
+package dev.drover.model.signer;
 
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
@@ -10,7 +10,6 @@ import dev.drover.model.config.SignerOptions;
 import dev.drover.model.fact.AgentTrait;
 import dev.drover.model.fact.ConfiguredAgent;
 import dev.drover.model.fact.SignerSetup;
-import dev.drover.model.signer.SignerConfig;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

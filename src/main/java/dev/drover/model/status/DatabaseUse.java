@@ -1,7 +1,6 @@
-package dev.drover.model.signer;
+package dev.drover.model.status;
 
-import dev.drover.model.status.InstanceName;
-import dev.drover.model.status.NodeState;
+import dev.drover.model.signer.DataDirectory;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;

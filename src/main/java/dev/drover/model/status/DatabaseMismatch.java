@@ -1,10 +1,7 @@
-package dev.drover.model.signer;
+package dev.drover.model.status;
 
 import dev.drover.model.fact.ExaminationKind;
-import dev.drover.model.status.ClusterState;
-import dev.drover.model.status.ExaminationFault;
-import dev.drover.model.status.ExaminationSubject;
-import dev.drover.model.status.NodeState;
+import dev.drover.model.signer.SignerConfig;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -34,8 +31,7 @@ public final class DatabaseMismatch {
     return causes;
   }
 
-  /** Returns the cause if the follower does not have the database open. */
-  public static Optional<String> findOfFollower(SignerConfig signer, NodeState node) {
+  private static Optional<String> findOfFollower(SignerConfig signer, NodeState node) {
     return signer.followers().stream()
         .filter(follower -> !follower.equals(signer.resource()))
         .flatMap(
