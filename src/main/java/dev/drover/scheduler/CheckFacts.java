@@ -22,6 +22,7 @@ import dev.drover.model.fact.OverriddenAttribute;
 import dev.drover.model.fact.PingBan;
 import dev.drover.model.fact.RetriedByDefault;
 import dev.drover.model.fact.Voters;
+import dev.drover.model.signer.SignerSetups;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.conditions.ConditionContext;
@@ -89,6 +90,7 @@ final class CheckFacts {
     all.addAgentsAndOperations();
     all.facts.addAll(UtilizationFacts.of(input, now, type -> true));
     all.facts.addAll(FencingCheckFacts.of(state, input, now));
+    all.facts.addAll(SignerSetups.in(state.configuration()));
     all.facts.addAll(DiskCheckFacts.of(all.facts));
     state.configuration().nodes().forEach(all::addOverrides);
     all.addLocationConditions();

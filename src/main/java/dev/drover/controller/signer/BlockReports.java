@@ -4,6 +4,7 @@ import dev.drover.model.fact.ValueParser;
 import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.DatabaseMismatch;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.RememberedAttributes;
 import java.time.Instant;
@@ -28,6 +29,7 @@ public final class BlockReports {
     String text = node.attributes().get(signer.attribute());
     boolean isFollowing =
         node.belongsToCluster()
+            && DatabaseMismatch.find(signer, node).isEmpty()
             && node.claims(signer.followers()::contains).stream()
                 .anyMatch(claim -> claim.evidence() == Claim.Evidence.RUNNING);
     return text != null && isFollowing ? Long.valueOf(parse(text)) : null;
