@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/schema/scenario.schema.json
 scenario: block-time-in-the-future
-about: A block time with a wrong unit permits no start, and does not prolong the wait once it is corrected.
+about: A block time with a wrong unit permits no start. It prolongs only the wait of a signer that ends while it is known.
 cluster: cluster.yaml
 always:
   - never-signed-twice: peer
@@ -12,11 +12,11 @@ steps:
     then:
       - {runs: Peer, on: node1}
       - {runs: citizen, on: node2}
-  - step: the backup reports nanoseconds
+  - step: the backup reports nanoseconds once the peer has ended
     when:
-      - check: {name: block, on: node2, value: 1767225600000000000}
-      - time-passes: 5s
       - standby: node1
+      - time-passes: 2s
+      - check: {name: block, on: node2, value: 1767225600000000000}
       - time-passes: 20s
     then:
       - stopped: Peer
@@ -26,3 +26,16 @@ steps:
       - time-passes: 20s
     then:
       - {runs: Peer, on: node2}
+  - step: the peer ends while that block is still known
+    when:
+      - unstandby: node1
+      - time-passes: 1min
+      - standby: node2
+      - time-passes: 20min
+    then:
+      - stopped: Peer
+  - step: an operator ends the wait
+    when:
+      - wait-skipped: peer
+    then:
+      - {runs: Peer, on: node1}

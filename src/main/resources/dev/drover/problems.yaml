@@ -166,12 +166,21 @@ Signers:
       A signer cannot take over, because the chain has halted, or its new node
       does not follow it. Check both. Without a new block, the signer can safely
       resume only on the node that signed last, and only if that has not rebooted.
-      If the chain is merely idle, send a transaction.
+      If the chain is merely idle, send a transaction. A wrong clock or block time
+      can also put the previous signer's end into the future; the problem then
+      names it.
   block-time-ahead:
     see: docs/validator.md
     text: |-
       A node reports a block time in the future. The handover compares block times
-      with clocks, so correct the clocks, or the `block-time` of the check.
+      with clocks, so correct the clocks, or the `block-time` of the check. Such a
+      block ends no wait. Until ten minutes after it was replaced, it also makes a
+      handover wait for a later one.
+  clocks-differ:
+    see: docs/validator.md
+    text: |-
+      The clocks of two nodes differ by more than the margin of a signer. Its next
+      handover can then take much longer. Synchronize the clocks.
 
 Nodes and fencing:
   node-unreachable:

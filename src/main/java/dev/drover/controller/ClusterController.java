@@ -141,7 +141,7 @@ public final class ClusterController implements ControlledCluster {
     this.listener = listener;
     this.token = token;
     this.current = new WorkingState(state);
-    this.handovers = new HandoverEnforcer(current, planning::requestPlan);
+    this.handovers = new HandoverEnforcer(current, planning::requestPlan, dispatcher::readClocks);
     this.claims = new ClaimEnforcer(current, operationTracker, handovers);
     this.foreignStarts = new ForeignStartRecorder(current, operationTracker);
     this.sessions = new WorkerSessions(current, operationTracker, dispatcher);

@@ -16,6 +16,7 @@ import dev.drover.daemon.examination.ExaminationCoordinator;
 import dev.drover.daemon.execution.FencingMessageHandler;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.NodeWorker;
+import dev.drover.daemon.leader.ClockComparison;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.leader.LeadershipManager.ActiveLeaderFactory;
 import dev.drover.daemon.leader.LeadershipTransfer;
@@ -56,7 +57,7 @@ import dev.drover.daemon.recording.DecisionRecorder;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.rules.ClusterRules.RulesTrialMarker;
 import dev.drover.daemon.rules.PlannerLoader;
-import dev.drover.daemon.signer.AwaitedBlockPoller;
+import dev.drover.daemon.signer.HandoverPoller;
 import dev.drover.daemon.signer.LoadedKeyPoller;
 import dev.drover.daemon.watchdog.WatchdogLeaseRequester;
 import dev.drover.model.status.ClusterState;
@@ -239,6 +240,9 @@ final class MemberParts {
             failover,
             runtime::rebootOrPowerOff,
             member::isClosed);
+    ClockComparison clocks =
+        new ClockComparison(
+            context, replicatedState, messaging, membership.reachableNodes()::names);
     leadershipManager =
         new LeadershipManager(
             context,
@@ -251,6 +255,7 @@ final class MemberParts {
                 membership,
                 networkCheck,
                 health::mayBlameOthers,
+                clocks,
                 runtime.leaseClock,
                 fencing),
             failover,
@@ -359,7 +364,7 @@ final class MemberParts {
                 runtime.agentQuestions, fencing, runtime.stopRequests, environment::condition));
     observer = new ClusterObserver(commands);
     new StartGuardDistributor(commands).start();
-    new AwaitedBlockPoller(commands).start();
+    new HandoverPoller(commands, clocks).start();
     new LoadedKeyPoller(commands).start();
     commandRouter = new CommandRouter(commands, observer, failureDetector);
     clientNetwork =

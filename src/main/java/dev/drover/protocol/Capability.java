@@ -20,6 +20,9 @@ public enum Capability {
   /** The members of a pair fence in the slots that their logs name. */
   FENCING_SLOTS(8),
 
+  /** The node tells what its clocks show. */
+  CLOCK_READING(8),
+
   /** Members wait longer for a silent node whose fencing device is a hypervisor. */
   VIRTUAL_NODE_TIMEOUT(8),
 

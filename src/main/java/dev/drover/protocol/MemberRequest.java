@@ -77,6 +77,15 @@ public sealed interface MemberRequest {
   @Verb("member-uptime")
   record ShowUptime() implements NodeQuestion {}
 
+  /** Asks for a {@link ClockReading}. */
+  @Verb("member-clock")
+  record ReadClock(String node) implements Addressed {
+    @Override
+    public Map<String, String> arguments() {
+      return Map.of(NODE, node);
+    }
+  }
+
   /** Asks which references name a secret file that the node can read. */
   @Verb("member-secret-files")
   record FindReadableSecrets(List<String> references) implements NodeQuestion {

@@ -15,6 +15,7 @@ import dev.drover.protocol.MemberRequest.HasReach;
 import dev.drover.protocol.MemberRequest.ListCheckStates;
 import dev.drover.protocol.MemberRequest.ListInstalledAgents;
 import dev.drover.protocol.MemberRequest.ReadBlockTime;
+import dev.drover.protocol.MemberRequest.ReadClock;
 import dev.drover.protocol.MemberRequest.ReadMetadata;
 import dev.drover.protocol.MemberRequest.RecordDeviceTest;
 import dev.drover.protocol.MemberRequest.ShowCondition;
@@ -45,6 +46,7 @@ public final class MemberRequests {
     add(FindAutostarted.class, sent -> new FindAutostarted(nodeIn(sent), namesIn(sent)));
     add(DescribeUnits.class, sent -> new DescribeUnits(nodeIn(sent), namesIn(sent)));
     add(ShowUptime.class, sent -> new ShowUptime());
+    add(ReadClock.class, sent -> new ReadClock(nodeIn(sent)));
     add(FindReadableSecrets.class, sent -> new FindReadableSecrets(namesIn(sent)));
     add(GuardUnits.class, sent -> new GuardUnits(nodeIn(sent), without(NODE, sent)));
     add(HasReach.class, sent -> new HasReach(nodeIn(sent)));

@@ -37,6 +37,7 @@ class MemberRequestTest {
         "member-guard-units",
         Map.of("#node", "a", "web", "systemd:web"));
     assertSentAs(new MemberRequest.HasReach("a"), "member-has-reach", Map.of("#node", "a"));
+    assertSentAs(new MemberRequest.ReadClock("a"), "member-clock", Map.of("#node", "a"));
     assertSentAs(new MemberRequest.ListCheckStates(), "member-check-states", Map.of());
     assertSentAs(
         new MemberRequest.ReadBlockTime("time"),

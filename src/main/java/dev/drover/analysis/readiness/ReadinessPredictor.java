@@ -21,6 +21,7 @@ import dev.drover.simulator.forecast.Forecaster;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
+import dev.drover.simulator.signer.chain.HandoverRisks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -112,6 +113,7 @@ public final class ReadinessPredictor {
   private final OutageCauses causes;
   private final IntendedPlacement intended;
   private final List<ClusterProblem> singleCopies;
+  private final List<HandoverRisks> signers;
   private final Map<String, Service> running = new LinkedHashMap<>();
 
   private ReadinessPredictor(
@@ -129,6 +131,7 @@ public final class ReadinessPredictor {
     causes = new OutageCauses(devices, decision.assessment());
     intended = new IntendedPlacement(cluster, now);
     singleCopies = new EligibilityProblems(cluster.state(), decision).findSingleCopies();
+    signers = HandoverRisks.allOf(cluster.state(), now);
   }
 
   /**
@@ -383,7 +386,27 @@ public final class ReadinessPredictor {
     return new FaultPrediction(trigger, node, List.of(), Duration.ZERO, obstacle);
   }
 
-  private void record(Service service, FaultPrediction prediction) {
+  /**
+   * The simulated clocks are right, and the simulated follower keeps its distance. A wrong clock
+   * can also make the chain seem to stall, so it is the better explanation of that.
+   */
+  private FaultPrediction withHandoverRisks(Service service, FaultPrediction prediction) {
+    ClusterProblem known = prediction.obstacle();
+    if (prediction.trigger() == Trigger.SERVICE_FAILURE
+        || (known != null && !known.id().equals(ProblemId.HANDOVER_STALLED.text()))) {
+      return prediction;
+    }
+    return signers.stream()
+        .filter(each -> service.primitiveNames().contains(each.signer()))
+        .filter(each -> each.isOwner(prediction.node()))
+        .flatMap(each -> (known == null ? each.findAny() : each.findWrongTime()).stream())
+        .findFirst()
+        .map(risk -> staysDown(prediction.trigger(), prediction.node(), risk))
+        .orElse(prediction);
+  }
+
+  private void record(Service service, FaultPrediction simulated) {
+    FaultPrediction prediction = withHandoverRisks(service, simulated);
     Optional<ClusterProblem> singleCopy =
         singleCopies.stream()
             .filter(each -> each.subject().equals(service.config.id()))

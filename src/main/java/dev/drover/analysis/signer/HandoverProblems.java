@@ -6,11 +6,18 @@ import dev.drover.controller.signer.BlockReports;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.RemedyKind;
+import dev.drover.model.signer.BlockSighting;
+import dev.drover.model.signer.ChainTimes;
 import dev.drover.model.signer.HandoverWait;
 import dev.drover.model.signer.SignerConfig;
+import dev.drover.model.signer.SignerEnd;
+import dev.drover.model.signer.SignerRecord;
 import dev.drover.model.status.NodeState;
+import dev.drover.simulator.signer.chain.HandoverRisks;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /** Finds the signers that wait for a block, and what keeps a handover from working. */
 public final class HandoverProblems extends ProblemSearch {
@@ -23,13 +30,26 @@ public final class HandoverProblems extends ProblemSearch {
 
   public List<ClusterProblem> find() {
     observation.decision().executionPolicy().timedWaits().handovers().forEach(this::addWait);
-    SignerConfig.in(observation.state().configuration()).forEach(this::addFutureBlocks);
+    for (SignerConfig signer : SignerConfig.in(observation.state().configuration())) {
+      addFutureBlocks(signer);
+      new HandoverRisks(signer, observation.state(), observation.now())
+          .findClockDifference()
+          .ifPresent(problems::add);
+    }
     return problems;
   }
 
   private void addWait(HandoverWait wait) {
     String name = wait.resource();
-
+    Optional<String> wrongTime = findWrongTime(wait);
+    if (wrongTime.isPresent()) {
+      error(
+          ProblemId.HANDOVER_STALLED,
+          name,
+          "%s. %s. %s".formatted(wait.describe(), wrongTime.get(), PURPOSE_OF_WAIT),
+          RemedyKind.ASK_WHY.of(name));
+      return;
+    }
     if (!wait.isOverdue(observation.now())) {
       warning(ProblemId.HANDOVER_WAITING, name, wait.describe(), RemedyKind.ASK_WHY.of(name));
       return;
@@ -43,10 +63,59 @@ public final class HandoverProblems extends ProblemSearch {
     error(
         ProblemId.HANDOVER_STALLED,
         name,
-        "%s. %s%s%s. %s"
+        "%s. %s%s%s%s. %s"
             .formatted(
-                wait.describe(), cause, describeLastSigner(wait), idleChain, PURPOSE_OF_WAIT),
+                wait.describe(),
+                cause,
+                describeTrials(wait),
+                describeLastSigner(wait),
+                idleChain,
+                PURPOSE_OF_WAIT),
         RemedyKind.ASK_WHY.of(name));
+  }
+
+  /** Names the block or clock that has put the signer's end ahead of the present. */
+  private Optional<String> findWrongTime(HandoverWait wait) {
+    ChainTimes times = recordOf(wait.resource()).chainTimes();
+    SignerEnd end = times.latestEnd();
+    if (end == null || !Instant.ofEpochMilli(end.time()).equals(wait.endedAt())) {
+      return Optional.empty();
+    }
+    long now = observation.now().toEpochMilli();
+    // The leader's own clock may be the one that is behind.
+    long present =
+        times
+            .allSightings()
+            .filter(block -> !block.isFromFuture())
+            .mapToLong(block -> block.chainTimeAt(now))
+            .reduce(now, Math::max);
+    if (end.time() <= present + wait.margin().toMillis()) {
+      return Optional.empty();
+    }
+    BlockSighting block = end.block();
+    return Optional.of(
+        block == null
+            ? "That time is in the future, because the clock of %s was ahead when the signer ended"
+                .formatted(Objects.requireNonNullElse(end.node(), "the leader"))
+            : "That time is in the future, because %s had reported a block of %s"
+                .formatted(end.node(), Instant.ofEpochMilli(block.blockTime())));
+  }
+
+  private String describeTrials(HandoverWait wait) {
+    List<String> others =
+        recordOf(wait.resource()).followerTrials().keySet().stream()
+            .filter(node -> !node.equals(wait.node()))
+            .toList();
+    return others.isEmpty() ? "" : ". No such block arrived on " + String.join(" or ", others);
+  }
+
+  private SignerRecord recordOf(String signer) {
+    return observation
+        .state()
+        .status()
+        .memory()
+        .signerRecords()
+        .getOrDefault(signer, SignerRecord.unknownBefore(0));
   }
 
   private static String describeLastSigner(HandoverWait wait) {
@@ -60,7 +129,7 @@ public final class HandoverProblems extends ProblemSearch {
   }
 
   private void addFutureBlocks(SignerConfig signer) {
-    BlockReports reports = new BlockReports(signer, observation.state(), observation.now());
+    BlockReports reports = new BlockReports(signer, recordOf(signer.resource()).chainTimes());
     for (NodeState node : observation.state().status().nodes()) {
       Long blockTime = reports.findCurrent(node);
       if (blockTime != null && reports.isInFuture(node, blockTime)) {

@@ -8,6 +8,7 @@ import dev.drover.model.DurationFormat;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
 import dev.drover.model.plan.Outage;
@@ -29,6 +30,7 @@ import dev.drover.simulator.forecast.ChangeForecast;
 import dev.drover.simulator.forecast.Forecast;
 import dev.drover.simulator.signer.chain.HandoverForecast;
 import dev.drover.simulator.signer.chain.HandoverPreview;
+import dev.drover.simulator.signer.chain.HandoverRisks;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.SwitchoverRecord;
 import java.time.Duration;
@@ -351,6 +353,15 @@ public final class SwitchoverPlanner {
 
   private static Optional<String> findObstacleToHandover(
       HandoverWait wait, Duration timeout, ClusterState state, Instant now) {
+    Optional<ClusterProblem> wrongTime =
+        HandoverRisks.allOf(state, now).stream()
+            .filter(risks -> risks.signer().equals(wait.resource()))
+            .flatMap(risks -> risks.findWrongTime().stream())
+            .findFirst();
+    if (wrongTime.isPresent()) {
+      return wrongTime.map(
+          found -> "%s%nhint: %s".formatted(found.cause(), found.remedy().advice()));
+    }
     HandoverForecast forecast = HandoverForecast.of(wait.resource(), state, now);
     Optional<String> obstacle = forecast.findObstacle(wait.node());
     if (obstacle.isPresent()) {

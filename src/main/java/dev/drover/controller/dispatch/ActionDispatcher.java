@@ -1,5 +1,6 @@
 package dev.drover.controller.dispatch;
 
+import dev.drover.model.signer.ClockReadings;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.task.TaskName;
@@ -65,6 +66,11 @@ public interface ActionDispatcher {
    * @param events what happened since the last call
    */
   void replicate(ClusterState state, List<EventLine> events);
+
+  /** Reads the clocks during an event of a given time. They may show a later one by now. */
+  default ClockReadings readClocks(Instant now) {
+    return ClockReadings.at(now);
+  }
 
   /** Runs a task after a delay, with the time then, unless this leader has stopped deciding. */
   default void schedule(Duration delay, Consumer<Instant> task) {}

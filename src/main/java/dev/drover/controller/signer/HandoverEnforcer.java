@@ -7,6 +7,8 @@ import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.PlannedAgentCall;
+import dev.drover.model.signer.ClockReadings;
+import dev.drover.model.signer.FollowerTrial;
 import dev.drover.model.signer.HandoverWait;
 import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.signer.SignerRecord;
@@ -30,6 +32,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class HandoverEnforcer {
   private final WorkingState current;
   private final Runnable requestPlan;
+  private final Function<Instant, ClockReadings> clocks;
   private List<SignerConfig> signers;
 
   /** The configuration from which the signers were read. */
@@ -54,7 +58,14 @@ public final class HandoverEnforcer {
 
   private Instant updateTime = Instant.MIN;
 
-  public HandoverEnforcer(WorkingState current, Runnable requestPlan) {
+  /**
+   * Creates an enforcer.
+   *
+   * @param clocks reads the clocks during an event of a given time
+   */
+  public HandoverEnforcer(
+      WorkingState current, Runnable requestPlan, Function<Instant, ClockReadings> clocks) {
+    this.clocks = clocks;
     this.current = current;
     this.requestPlan = requestPlan;
     this.configuration = current.state().configuration();
@@ -73,15 +84,15 @@ public final class HandoverEnforcer {
     change(
         (signer, record) -> {
           if (before.stream().noneMatch(old -> old.resource().equals(signer.resource()))) {
-            return SignerRecords.turnOn(signer, current.state(), now);
+            return SignerRecords.turnOn(signer, current.state(), clocks.apply(now));
           }
           if (!signer.checksIn(former).equals(signer.checksIn(configuration))) {
             current.state().status().nodes().forEach(node -> removeReport(signer, node.name()));
-            return withoutFormerReports(signer, record, Set.of(), now);
+            ChainTimesRecorder times =
+                new ChainTimesRecorder(signer, current.state(), clocks.apply(now));
+            return withoutFormerReports(signer, times.withoutFutureBlocks(record), Set.of());
           }
-          return before.contains(signer)
-              ? record
-              : withoutFormerReports(signer, record, Set.of(), now);
+          return before.contains(signer) ? record : withoutFormerReports(signer, record, Set.of());
         },
         now);
   }
@@ -94,13 +105,17 @@ public final class HandoverEnforcer {
     }
     updatedState = current.state();
     updateTime = now;
-    change((signer, record) -> SignerRecords.update(record, signer, current.state(), now), now);
+    change((signer, record) -> updated(record, signer, now), now);
+  }
+
+  private SignerRecord updated(SignerRecord record, SignerConfig signer, Instant now) {
+    return SignerRecords.update(record, signer, current.state(), clocks.apply(now));
   }
 
   /** Makes a node wait for a new block, because it may have lost blocks at which it has signed. */
   public void machineRebooted(String node, Instant now) {
     if (!signers.isEmpty()) {
-      current.edit(status -> SignerRecords.recordReboot(status, node, now));
+      current.edit(status -> SignerRecords.recordReboot(status, node, clocks.apply(now)));
     }
   }
 
@@ -131,8 +146,7 @@ public final class HandoverEnforcer {
       return false;
     }
     String target = Objects.requireNonNull(ClaimRecorder.activatedNode(operation));
-    return SignerRecords.update(recordOf(signer, now), signer, current.state(), now)
-        .permits(target, signer.marginMs());
+    return updated(recordOf(signer, now), signer, now).permits(target, signer.marginMs());
   }
 
   /** Records that a node takes a signer over. Even an operation that fails may have signed. */
@@ -240,7 +254,7 @@ public final class HandoverEnforcer {
             // If the probe has found the signer, its claim shows that.
             record = record.withPresence(node, null);
           }
-          return SignerRecords.update(record, signer, current.state(), now);
+          return updated(record, signer, now);
         },
         now);
     followedBy(operation)
@@ -262,16 +276,30 @@ public final class HandoverEnforcer {
 
   /** Ends the permissions that were only for a start which a decision no longer plans. */
   public void decisionMade(Decision decision, Instant now) {
+    List<HandoverWait> waits = decision.executionPolicy().timedWaits().handovers();
     Map<String, SignerRecord> records = new TreeMap<>();
     for (SignerConfig signer : signers) {
       Set<String> targets = findTargets(signer, decision);
-      SignerRecord record = withoutFormerReports(signer, recordOf(signer, now), targets, now);
+      SignerRecord record = withoutFormerReports(signer, withTrial(signer, waits, now), targets);
       records.put(
           signer.resource(),
           targets.contains(record.skippedOn()) ? record : record.withSkippedOn(null));
     }
     store(records);
-    announce(decision.executionPolicy().timedWaits().handovers());
+    announce(waits);
+  }
+
+  /** Returns the record with a trial of the node on which the signer waits for a block. */
+  private SignerRecord withTrial(SignerConfig signer, List<HandoverWait> waits, Instant now) {
+    SignerRecord record = recordOf(signer, now);
+    return waits.stream()
+        .filter(wait -> wait.resource().equals(signer.resource()) && wait.endedAt() != null)
+        .findFirst()
+        .map(
+            wait ->
+                new FollowerTrials(signer, current.state(), clocks.apply(now).now())
+                    .waitsOn(wait.node(), record))
+        .orElse(record);
   }
 
   private static Set<String> findTargets(SignerConfig signer, Decision decision) {
@@ -284,8 +312,8 @@ public final class HandoverEnforcer {
 
   /** Forgets the blocks that no follower reports any more, except on some nodes. */
   private SignerRecord withoutFormerReports(
-      SignerConfig signer, SignerRecord before, Set<String> kept, Instant now) {
-    BlockReports reports = new BlockReports(signer, current.state(), now);
+      SignerConfig signer, SignerRecord before, Set<String> kept) {
+    BlockReports reports = new BlockReports(signer, before.chainTimes());
     SignerRecord record = before;
     for (String node : before.blockTimes().keySet()) {
       if (!kept.contains(node)
@@ -323,12 +351,20 @@ public final class HandoverEnforcer {
 
   private static boolean outdatesPlan(
       SignerConfig signer, String node, SignerRecord before, SignerRecord after) {
-    return before.permits(node, signer.marginMs()) != after.permits(node, signer.marginMs());
+    return before.permits(node, signer.marginMs()) != after.permits(node, signer.marginMs())
+        || receptionOn(node, before) != receptionOn(node, after);
+  }
+
+  private static FollowerTrial.Reception receptionOn(String node, SignerRecord record) {
+    FollowerTrial trial = record.followerTrials().get(node);
+    return trial == null ? FollowerTrial.Reception.PENDING : trial.reception();
   }
 
   private SignerRecord recordOf(SignerConfig signer, Instant now) {
     SignerRecord record = memory().signerRecords().get(signer.resource());
-    return record == null ? SignerRecords.createUnknown(signer, current.state(), now) : record;
+    return record == null
+        ? SignerRecords.createUnknown(signer, current.state(), clocks.apply(now))
+        : record;
   }
 
   private static String primitiveOf(PlannedOperation operation) {

@@ -4,9 +4,12 @@ import dev.drover.controller.gate.ActivationLimits;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.model.Role;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.signer.ChainTimes;
+import dev.drover.model.signer.ClockReadings;
 import dev.drover.model.signer.HandoverWait;
 import dev.drover.model.signer.KeyEndpoint;
 import dev.drover.model.signer.SignerConfig;
+import dev.drover.model.signer.SignerEnd;
 import dev.drover.model.signer.SignerRecord;
 import dev.drover.model.signer.SignerRecord.Presence;
 import dev.drover.model.status.Claim;
@@ -30,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Derives the {@link SignerRecord}s from the claims and reports of the nodes. */
 public final class SignerRecords {
+  /** A node whose block is at most so much older than that of the signer is not behind. */
+  private static final long MAX_LAG_MS = 10_000;
+
   private SignerRecords() {}
 
   /**
@@ -37,14 +43,15 @@ public final class SignerRecords {
    */
   public static ClusterState turnedOn(ClusterState state, Instant now) {
     ClusterState claimed = withClaims(state);
+    ClockReadings clocks = ClockReadings.at(now);
     Map<String, SignerRecord> records = new TreeMap<>(state.status().memory().signerRecords());
     for (SignerConfig signer : SignerConfig.in(state.configuration())) {
       records.compute(
           signer.resource(),
           (name, record) ->
               record == null
-                  ? turnOn(signer, claimed, now)
-                  : upgrade(record, signer, claimed, now));
+                  ? turnOn(signer, claimed, clocks)
+                  : upgrade(record, signer, claimed, clocks));
     }
     return state.withMemory(state.status().memory().withSigners(records));
   }
@@ -57,8 +64,8 @@ public final class SignerRecords {
   }
 
   /** Creates the record of a signer whose handover has just been turned on. */
-  public static SignerRecord turnOn(SignerConfig signer, ClusterState state, Instant now) {
-    SignerRecord record = createUnknown(signer, state, now);
+  public static SignerRecord turnOn(SignerConfig signer, ClusterState state, ClockReadings clocks) {
+    SignerRecord record = createUnknown(signer, state, clocks);
     return state.status().nodes().stream()
         .filter(
             node -> runsForCluster(signer, node) && record.holdersBesides(node.name()).isEmpty())
@@ -75,15 +82,18 @@ public final class SignerRecords {
   }
 
   /** Creates the record of a signer whose past is unknown. */
-  public static SignerRecord createUnknown(SignerConfig signer, ClusterState state, Instant now) {
+  public static SignerRecord createUnknown(
+      SignerConfig signer, ClusterState state, ClockReadings clocks) {
     SignerRecord record =
-        SignerRecord.unknownBefore(new BlockReports(signer, state, now).timeOfEnd());
+        new ChainTimesRecorder(signer, state, clocks.withoutQuietTime())
+            .update(SignerRecord.unknownBefore(clocks.now()));
+    record = withEndsWorkedOutAgain(record, clocks);
     for (NodeConfig node : state.configuration().nodes()) {
       if (!isAccounted(node.name(), state)) {
         record = record.withPresence(node.name(), Presence.UNACCOUNTED);
       }
     }
-    return update(record, signer, state, now);
+    return update(record, signer, state, clocks);
   }
 
   private static boolean isAccounted(String name, ClusterState state) {
@@ -98,55 +108,87 @@ public final class SignerRecords {
   }
 
   /**
+   * Returns a record with the present clocks and blocks. A leader does not trust the ends in data
+   * of release 0.7.0, which come from one clock.
+   */
+  private static SignerRecord withPresentTimes(
+      SignerRecord before, SignerConfig signer, ClusterState state, ClockReadings clocks) {
+    SignerRecord record = new ChainTimesRecorder(signer, state, clocks).update(before);
+    if (before.times() == null && clocks.leader() != null) {
+      record = withEndsWorkedOutAgain(record, clocks);
+    }
+    return upgrade(record, signer, state, clocks);
+  }
+
+  /** Lets each end be confirmed now, by the clock of any machine. */
+  private static SignerRecord withEndsWorkedOutAgain(SignerRecord record, ClockReadings clocks) {
+    ChainTimes times = record.chainTimes();
+    SignerEnd end = times.endOn(times.findFastestClock().orElse(""), clocks);
+    SignerRecord raised = record.withEndsNotBefore(end.time());
+    return raised.equals(record) ? record : raised.withTimes(times.withEnd(end));
+  }
+
+  /**
    * Completes a record in data of release 0.6.0, which says nothing about reboots. Each node counts
    * as rebooted, unless the signer runs there.
    */
   private static SignerRecord upgrade(
-      SignerRecord before, SignerConfig signer, ClusterState state, Instant now) {
+      SignerRecord before, SignerConfig signer, ClusterState state, ClockReadings clocks) {
     if (before.reboots() != null) {
       return before;
     }
-    long time = new BlockReports(signer, state, now).timeOfEnd();
     SignerRecord record = before.withReboots(Map.of());
     for (NodeState node : state.status().nodes()) {
       if (!runsForCluster(signer, node)) {
-        record = record.withReboot(node.name(), time);
+        record = withReboot(record, node.name(), clocks);
       }
     }
     return record;
   }
 
+  private static SignerRecord withReboot(SignerRecord record, String node, ClockReadings clocks) {
+    if (!record.mayHaveSigned(node)) {
+      return record;
+    }
+    SignerEnd end = record.chainTimes().endOn(node, clocks);
+    return record.withReboot(node, end.time()).withTimes(record.chainTimes().withEnd(end));
+  }
+
+  /** Ends the signer on a node, or a copy of its key, whose name begins with that of its node. */
+  private static SignerRecord withEnd(SignerRecord record, String name, ClockReadings clocks) {
+    SignerEnd end = record.chainTimes().endOn(name.replaceFirst("/.*", ""), clocks);
+    return record.withEnd(name, end.time()).withTimes(record.chainTimes().withEnd(end));
+  }
+
   /** Records for all signers that a node's machine is not known to have kept running. */
-  public static void recordReboot(StatusDraft status, String node, Instant now) {
+  public static void recordReboot(StatusDraft status, String node, ClockReadings clocks) {
     ClusterState state = status.toState();
     Map<String, SignerRecord> records = new TreeMap<>(state.status().memory().signerRecords());
     for (SignerConfig signer : SignerConfig.in(state.configuration())) {
-      long time = new BlockReports(signer, state, now).timeOfEnd();
       records.computeIfPresent(
           signer.resource(),
-          (name, record) -> upgrade(record, signer, state, now).withReboot(node, time));
+          (name, record) ->
+              withReboot(withPresentTimes(record, signer, state, clocks), node, clocks));
     }
     status.updateMemory(memory -> memory.withSigners(records));
   }
 
   /** Records the claims that have begun or ended, and the blocks that the nodes hold. */
   public static SignerRecord update(
-      SignerRecord before, SignerConfig signer, ClusterState state, Instant now) {
-    BlockReports reports = new BlockReports(signer, state, now);
+      SignerRecord before, SignerConfig signer, ClusterState state, ClockReadings clocks) {
     Set<String> names = new TreeSet<>(before.presences().keySet());
     state.status().nodes().forEach(node -> names.add(node.name()));
     Set<String> copies = findCopiesOfKey(signer, state);
     names.addAll(copies);
-    SignerRecord record = upgrade(before, signer, state, now);
+    SignerRecord record = withPresentTimes(before, signer, state, clocks);
+    BlockReports reports = new BlockReports(signer, record.chainTimes());
     for (String name : names) {
       Presence earlier = before.presences().get(name);
       Presence present =
           copies.contains(name) ? Presence.CLAIMED : findPresence(signer, name, earlier, state);
       if (present != earlier) {
         record =
-            present == null
-                ? record.withEnd(name, reports.timeOfEnd())
-                : record.withPresence(name, present);
+            present == null ? withEnd(record, name, clocks) : record.withPresence(name, present);
       }
     }
     for (NodeState node : state.status().nodes()) {
@@ -157,6 +199,8 @@ public final class SignerRecords {
         record = record.withoutNode(name);
       }
     }
+    record = withLaggingNodes(record, clocks.now());
+    record = new FollowerTrials(signer, state, clocks.now()).update(record);
     // A signer that has kept running beside a foreign copy passes the handover without a restart.
     String owner = record.owner();
     return owner != null
@@ -164,6 +208,20 @@ public final class SignerRecords {
             && record.hasNewBlock(owner, signer.marginMs())
         ? record.takenOverBy(owner)
         : record;
+  }
+
+  /** Notes since when nodes lack blocks that the node of the running signer has. */
+  private static SignerRecord withLaggingNodes(SignerRecord record, long now) {
+    String owner = record.owner();
+    Map<String, Long> before = record.chainTimes().behindSince();
+    Map<String, Long> behind = new TreeMap<>();
+    if (owner != null && record.presences().get(owner) == Presence.CLAIMED) {
+      long newest = record.blockTimes().getOrDefault(owner, 0L);
+      record.blockTimes().entrySet().stream()
+          .filter(block -> block.getValue() + MAX_LAG_MS < newest)
+          .forEach(block -> behind.put(block.getKey(), before.getOrDefault(block.getKey(), now)));
+    }
+    return record.withTimes(record.chainTimes().withBehindSince(behind));
   }
 
   /**

@@ -14,7 +14,8 @@ public record NodeContext(
     Machine machine,
     DaemonLogger logger,
     DaemonStatistics statistics,
-    PauseDetector pauses) {
+    PauseDetector pauses,
+    DaemonClock daemonClock) {
 
   /** Creates the context of a daemon that has just started, and has read its list of nodes. */
   public NodeContext(
@@ -25,7 +26,8 @@ public record NodeContext(
         machine,
         logger,
         new DaemonStatistics(machine.clock(), machine.monotonicClock()),
-        new PauseDetector(machine.monotonicClock()));
+        new PauseDetector(machine.monotonicClock()),
+        new DaemonClock(machine));
   }
 
   /** The site file with the present nodes. Do not keep the result, because the nodes can change. */

@@ -1,5 +1,6 @@
 package dev.drover.daemon.execution;
 
+import dev.drover.daemon.core.DaemonClock;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
@@ -17,6 +18,7 @@ import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.MemberRequest.Addressed;
 import dev.drover.protocol.MemberRequest.DescribeUnits;
 import dev.drover.protocol.MemberRequest.Examine;
@@ -30,6 +32,7 @@ import dev.drover.protocol.MemberRequest.ListCheckStates;
 import dev.drover.protocol.MemberRequest.ListInstalledAgents;
 import dev.drover.protocol.MemberRequest.NodeQuestion;
 import dev.drover.protocol.MemberRequest.ReadBlockTime;
+import dev.drover.protocol.MemberRequest.ReadClock;
 import dev.drover.protocol.MemberRequest.ReadMetadata;
 import dev.drover.protocol.MemberRequest.ShowUptime;
 import dev.drover.protocol.MemberRequest.TryCheck;
@@ -53,6 +56,7 @@ public final class AgentQuestionHandler {
   private final String node;
   private final NodeEventLoop loop;
   private final Machine machine;
+  private final DaemonClock clock;
   private final Executor fileReader;
   private final @Nullable InstalledAgents installedAgents;
   private final ResourceAgent resourceAgent;
@@ -79,6 +83,7 @@ public final class AgentQuestionHandler {
     this.node = context.node();
     this.loop = context.loop();
     this.machine = context.machine();
+    this.clock = context.daemonClock();
     this.fileReader = machine.newThread("secret-files");
     this.installedAgents = installedAgents;
     this.resourceAgent = resourceAgent;
@@ -108,6 +113,8 @@ public final class AgentQuestionHandler {
               installedAgents == null ? "" : String.join("\n", installedAgents.findAll())));
     } else if (question instanceof ShowUptime) {
       respond.accept(CommandResponse.ok(Long.toString(machine.uptime().toMillis())));
+    } else if (question instanceof ReadClock) {
+      respond.accept(JsonResponse.of(clock.read()));
     } else if (question instanceof FindReadableSecrets secrets) {
       fileReader.execute(() -> listReadableSecrets(secrets.references(), respond));
     } else if (question instanceof ListCheckStates) {

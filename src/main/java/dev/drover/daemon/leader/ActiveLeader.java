@@ -22,6 +22,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.FencingDeviceAccess;
+import dev.drover.model.signer.ClockReadings;
 import dev.drover.model.signer.HandoverWait;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
@@ -94,6 +95,7 @@ public final class ActiveLeader
       Duration reportTimeout,
       Duration bootTimeout,
       InstantSource clock,
+      ClockComparison clocks,
       PauseDetector pauses,
       LeaseClock leaseClock,
       FencingDeviceLookup deviceLookup,
@@ -275,6 +277,16 @@ public final class ActiveLeader
             faults.keySet().stream().filter(not(knownFaults::containsKey)).map(EventLine::problem))
         .forEach(event -> enqueue(() -> clusterController.addEvent(event)));
     knownFaults = faults;
+  }
+
+  @Override
+  public ClockReadings readClocks(Instant now) {
+    return dependencies.clocks().read();
+  }
+
+  /** Has the records of the signers take up the clocks, as they do after each event. */
+  void clocksChanged() {
+    enqueue(() -> {});
   }
 
   /** Adds an event that changes no state. */

@@ -404,6 +404,7 @@ public final class LeadershipManager implements PausableLeadership {
     private final NodeLossConfirmation lossConfirmation;
     private final NetworkCheck networkCheck;
     private final BooleanSupplier mayBlameOthers;
+    private final ClockComparison clocks;
     private final LeaseClock leaseClock;
     private final FencingService fencingService;
 
@@ -414,6 +415,7 @@ public final class LeadershipManager implements PausableLeadership {
         Membership membership,
         NetworkCheck networkCheck,
         BooleanSupplier mayBlameOthers,
+        ClockComparison clocks,
         LeaseClock leaseClock,
         FencingService fencingService) {
       this.context = context;
@@ -423,6 +425,7 @@ public final class LeadershipManager implements PausableLeadership {
       this.lossConfirmation = membership.lossConfirmation();
       this.networkCheck = networkCheck;
       this.mayBlameOthers = mayBlameOthers;
+      this.clocks = clocks;
       this.leaseClock = leaseClock;
       this.fencingService = fencingService;
     }
@@ -441,6 +444,7 @@ public final class LeadershipManager implements PausableLeadership {
         UnaryOperator<ClusterState> correction,
         Runnable onReplicationFailure) {
       fencingService.useConfiguration(state);
+      clocks.leadershipBegins();
       ActiveLeader.Dependencies dependencies =
           new ActiveLeader.Dependencies(
               context.node(),
@@ -456,6 +460,7 @@ public final class LeadershipManager implements PausableLeadership {
               reportTimeout(),
               lossConfirmation.bootTimeout(),
               context.clock(),
+              clocks,
               context.pauses(),
               leaseClock,
               fencingService::hasDeviceFor,

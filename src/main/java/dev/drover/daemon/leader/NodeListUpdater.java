@@ -244,7 +244,10 @@ public final class NodeListUpdater {
     Instant now = context.clock().instant();
     leader
         .clusterController()
-        .changeStatus(status -> SignerRecords.recordReboot(status, node, now), List.of(), now);
+        .changeStatus(
+            status -> SignerRecords.recordReboot(status, node, leader.readClocks(now)),
+            List.of(),
+            now);
   }
 
   private boolean mayRemoveVote(RaftReplica replica, String node) {

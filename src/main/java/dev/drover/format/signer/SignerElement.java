@@ -2,6 +2,7 @@ package dev.drover.format.signer;
 
 import dev.drover.format.InputException;
 import dev.drover.format.xml.XmlElement;
+import dev.drover.model.signer.FollowerTrial;
 import dev.drover.model.signer.SignerRecord;
 import dev.drover.model.signer.SignerRecord.Presence;
 import java.util.Locale;
@@ -35,12 +36,41 @@ public final class SignerElement {
     record
         .blockTimes()
         .forEach((node, time) -> signer.add("block").with("host", node).with("at-ms", time));
+    record.followerTrials().forEach((node, trial) -> writeTrial(signer, node, trial));
     Map<String, Long> reboots = record.reboots();
     if (reboots != null) {
       signer.with(KEEPS_REBOOTS, "true");
       reboots.forEach(
           (node, time) -> signer.add("rebooted").with("host", node).with("at-ms", time));
     }
+  }
+
+  private static void writeTrial(XmlElement signer, String node, FollowerTrial trial) {
+    signer
+        .add(nameOf(trial.reception()))
+        .with("host", node)
+        .with("current", trial.isCurrent() ? "true" : null)
+        .with("since-ms", trial.since())
+        .with("block-ms", trial.blockTime())
+        .with("block-since-ms", trial.blockSince());
+  }
+
+  private static Map<String, FollowerTrial> readTrials(NumberReader numbers, XmlElement signer)
+      throws InputException {
+    Map<String, FollowerTrial> trials = new TreeMap<>();
+    for (FollowerTrial.Reception reception : FollowerTrial.Reception.values()) {
+      for (XmlElement each : signer.children(nameOf(reception)).toList()) {
+        trials.put(
+            each.get("host", ""),
+            new FollowerTrial(
+                each.get("current") != null,
+                reception,
+                numbers.read(each, "since-ms", 0),
+                numbers.read(each, "block-ms", 0),
+                numbers.read(each, "block-since-ms", 0)));
+      }
+    }
+    return trials;
   }
 
   public static Map<String, SignerRecord> readAll(NumberReader numbers, XmlElement memory)
@@ -62,7 +92,9 @@ public final class SignerElement {
               readTimes(numbers, signer, "ended"),
               readTimes(numbers, signer, "block"),
               signer.get("skipped-on"),
-              signer.get(KEEPS_REBOOTS) == null ? null : readTimes(numbers, signer, "rebooted")));
+              signer.get(KEEPS_REBOOTS) == null ? null : readTimes(numbers, signer, "rebooted"),
+              null,
+              readTrials(numbers, signer)));
     }
     return records;
   }
@@ -76,7 +108,7 @@ public final class SignerElement {
     return times;
   }
 
-  private static String nameOf(Presence presence) {
-    return presence.name().toLowerCase(Locale.ROOT);
+  private static String nameOf(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -171,7 +171,7 @@ public enum RemedyKind {
 
   // Signers
   AWAIT_BLOCK(
-      "check that the chain advances, and that %2$s follows it; an idle chain needs a transaction; without a new block, %1$s can safely resume only on the node that signed last, unless that has rebooted",
+      "check that the chain advances, and that %2$s follows it; an idle chain needs a transaction; `resource move` takes the wait to another node; without a new block, %1$s can safely resume only on the node that signed last, unless that has rebooted",
       ""),
   AWAIT_CHAIN(
       "leave the signer on its node until the chain resumes; if the chain is only idle, send a transaction",
@@ -180,6 +180,7 @@ public enum RemedyKind {
       "let %1$s catch up, or repair its follower or the check of its block time",
       "drover status --full"),
   CORRECT_CLOCKS("correct the clocks, or the check's `block-time`", "drover resource check %1$s"),
+  SYNCHRONIZE_CLOCKS("synchronize the clocks, for example with NTP", ""),
 
   // Fencing
   CONFIRM_FENCING(

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param skippedOn the node for which an operator has ended the wait; null if there is none
  * @param reboots when each node has rebooted on which it may have signed since the owner has taken
  *     it over; null in data of release 0.6.0
+ * @param times what the next end is worked out from; null in data of release 0.7.0, and in files
+ * @param trials the nodes on which it has waited since its last end; null if there are none
  */
 public record SignerRecord(
     long unknownUntil,
@@ -27,7 +29,9 @@ public record SignerRecord(
     Map<String, Long> ends,
     Map<String, Long> blockTimes,
     @Nullable String skippedOn,
-    @Nullable Map<String, Long> reboots) {
+    @Nullable Map<String, Long> reboots,
+    @Nullable ChainTimes times,
+    @Nullable Map<String, FollowerTrial> trials) {
 
   /**
    * Lists why a signer may sign on a node. When that reason is gone, the signer has ended there.
@@ -51,11 +55,24 @@ public record SignerRecord(
     ends = Collections.unmodifiableMap(new TreeMap<>(ends));
     blockTimes = Collections.unmodifiableMap(new TreeMap<>(blockTimes));
     reboots = reboots == null ? null : Collections.unmodifiableMap(new TreeMap<>(reboots));
+    trials =
+        trials == null || trials.isEmpty()
+            ? null
+            : Collections.unmodifiableMap(new TreeMap<>(trials));
   }
 
   /** Creates the record of a signer that may have signed anywhere until a time. */
   public static SignerRecord unknownBefore(long time) {
-    return new SignerRecord(time, null, Map.of(), Map.of(), Map.of(), null, Map.of());
+    return new SignerRecord(time, null, Map.of(), Map.of(), Map.of(), null, Map.of(), null, null);
+  }
+
+  public Map<String, FollowerTrial> followerTrials() {
+    return trials == null ? Map.of() : trials;
+  }
+
+  /** Returns the {@link #times}, which are empty if there are none. */
+  public ChainTimes chainTimes() {
+    return times == null ? ChainTimes.NONE : times;
   }
 
   /** Returns the other nodes on which the signer has not ended. */
@@ -115,14 +132,23 @@ public record SignerRecord(
   public SignerRecord takenOverBy(String node) {
     Map<String, Presence> remaining = new TreeMap<>(presences);
     remaining.put(node, Presence.CLAIMED);
-    return new SignerRecord(0, node, remaining, Map.of(), blockTimes, null, Map.of());
+    ChainTimes kept = times == null ? null : times.withoutEnd();
+    return new SignerRecord(0, node, remaining, Map.of(), blockTimes, null, Map.of(), kept, null);
   }
 
   /** Returns a copy with another presence on a node; null removes it without an end. */
   public SignerRecord withPresence(String node, @Nullable Presence presence) {
     String skipped = presence == Presence.CLAIMED ? null : skippedOn;
     return new SignerRecord(
-        unknownUntil, owner, with(presences, node, presence), ends, blockTimes, skipped, reboots);
+        unknownUntil,
+        owner,
+        with(presences, node, presence),
+        ends,
+        blockTimes,
+        skipped,
+        reboots,
+        times,
+        trials);
   }
 
   /** Returns the record after the signer has ended on a node. No operator has judged that end. */
@@ -135,7 +161,9 @@ public record SignerRecord(
         with(ends, node, latest),
         blockTimes,
         null,
-        reboots);
+        reboots,
+        times,
+        null);
   }
 
   /** Returns the record after a node has rebooted, which matters only if it may have signed. */
@@ -150,7 +178,8 @@ public record SignerRecord(
 
   /** Returns a copy with other reboots. */
   public SignerRecord withReboots(@Nullable Map<String, Long> all) {
-    return new SignerRecord(unknownUntil, owner, presences, ends, blockTimes, skippedOn, all);
+    return new SignerRecord(
+        unknownUntil, owner, presences, ends, blockTimes, skippedOn, all, times, trials);
   }
 
   /**
@@ -165,18 +194,71 @@ public record SignerRecord(
         with(ends, node, null),
         with(blockTimes, node, null),
         skippedOn,
-        reboots == null ? null : with(reboots, node, null));
+        reboots == null ? null : with(reboots, node, null),
+        times,
+        trials);
   }
 
   /** Returns a copy with another block time of a node; null removes it. */
   public SignerRecord withBlockTime(String node, @Nullable Long time) {
     return new SignerRecord(
-        unknownUntil, owner, presences, ends, with(blockTimes, node, time), skippedOn, reboots);
+        unknownUntil,
+        owner,
+        presences,
+        ends,
+        with(blockTimes, node, time),
+        skippedOn,
+        reboots,
+        times,
+        trials);
   }
 
   /** Returns a copy with another node for which an operator has ended the wait. */
   public SignerRecord withSkippedOn(@Nullable String node) {
-    return new SignerRecord(unknownUntil, owner, presences, ends, blockTimes, node, reboots);
+    return new SignerRecord(
+        unknownUntil, owner, presences, ends, blockTimes, node, reboots, times, trials);
+  }
+
+  /** Returns a copy with other clocks and blocks. */
+  public SignerRecord withTimes(@Nullable ChainTimes other) {
+    return new SignerRecord(
+        unknownUntil, owner, presences, ends, blockTimes, skippedOn, reboots, other, trials);
+  }
+
+  /** Returns a copy with other trials. */
+  public SignerRecord withTrials(Map<String, FollowerTrial> all) {
+    return new SignerRecord(
+        unknownUntil, owner, presences, ends, blockTimes, skippedOn, reboots, times, all);
+  }
+
+  /** Converts what counts on the leader's clock to a clock that is further ahead. */
+  public SignerRecord shiftedBy(long millis) {
+    if (millis == 0) {
+      return this;
+    }
+    Map<String, FollowerTrial> shifted = new TreeMap<>(followerTrials());
+    shifted.replaceAll((node, trial) -> trial.shiftedBy(millis));
+    return withTimes(chainTimes().shiftedBy(millis)).withTrials(shifted);
+  }
+
+  /** Returns a copy in which no end or reboot is before a time. */
+  public SignerRecord withEndsNotBefore(long time) {
+    return new SignerRecord(
+        unknownUntil == 0 ? 0 : Math.max(unknownUntil, time),
+        owner,
+        presences,
+        notBefore(ends, time),
+        blockTimes,
+        skippedOn,
+        reboots == null ? null : notBefore(reboots, time),
+        times,
+        trials);
+  }
+
+  private static Map<String, Long> notBefore(Map<String, Long> byNode, long time) {
+    Map<String, Long> copy = new TreeMap<>(byNode);
+    copy.replaceAll((node, old) -> Math.max(old, time));
+    return copy;
   }
 
   private static <V> Map<String, V> with(Map<String, V> map, String node, @Nullable V value) {

@@ -8,6 +8,8 @@ import dev.drover.model.fact.AwaitsHandover;
 import dev.drover.model.fact.ChainFollower;
 import dev.drover.model.fact.HandoverState;
 import dev.drover.model.fact.Signer;
+import dev.drover.model.fact.TriedFollower;
+import dev.drover.model.signer.FollowerTrial;
 import dev.drover.model.signer.HandoverWait;
 import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.signer.SignerRecord;
@@ -46,6 +48,7 @@ public final class HandoverFacts {
               name, outermostOf(name), signer.role(), signer.marginMs(), signer.attribute()));
       signer.followers().forEach(each -> facts.addAll(describeFollower(each, signer)));
       nodes.entries().forEach(node -> facts.add(stateOn(node, signer)));
+      facts.addAll(describeTrials(signer));
     }
     return facts;
   }
@@ -81,6 +84,24 @@ public final class HandoverFacts {
         record.unrecalledUntil(node.name()) + signer.marginMs(),
         record.blockTimes().getOrDefault(node.name(), 0L),
         node.name().equals(record.skippedOn()));
+  }
+
+  private List<TriedFollower> describeTrials(SignerConfig signer) {
+    List<TriedFollower> facts = new ArrayList<>();
+    for (NodeTable.NodeEntry node : nodes.entries()) {
+      FollowerTrial trial = recordOf(signer).followerTrials().get(node.name());
+      if (trial != null) {
+        facts.add(
+            new TriedFollower(
+                signer.resource(),
+                node.id(),
+                trial.isCurrent(),
+                trial.reception() != FollowerTrial.Reception.PENDING,
+                trial.reception() == FollowerTrial.Reception.ADVANCING,
+                trial.blockTime()));
+      }
+    }
+    return facts;
   }
 
   /** Returns the waits, in the order of the configuration. */

@@ -1,6 +1,7 @@
 package dev.drover.scheduler.signer;
 
 import dev.drover.model.config.CheckConfig;
+import dev.drover.model.signer.FollowerTrial;
 import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.signer.SignerRecord;
 import dev.drover.model.status.ClusterMemory;
@@ -71,7 +72,21 @@ public record StateWithoutBlocks(ClusterState rest, List<Block> blocks) {
         record.ends(),
         Map.of(),
         record.skippedOn(),
-        record.reboots());
+        record.reboots(),
+        null,
+        withRanks(record.followerTrials()));
+  }
+
+  /** The rules only compare the blocks of trials with each other. */
+  private static Map<String, FollowerTrial> withRanks(Map<String, FollowerTrial> trials) {
+    Map<String, FollowerTrial> ranked = new HashMap<>(trials);
+    ranked.replaceAll(
+        (node, trial) -> {
+          long rank =
+              trials.values().stream().filter(each -> each.blockTime() < trial.blockTime()).count();
+          return new FollowerTrial(trial.isCurrent(), trial.reception(), 0, rank, 0);
+        });
+    return ranked;
   }
 
   /** Keeps the attribute itself, because a rule asks whether a node has it. */

@@ -1,16 +1,22 @@
 package dev.drover.simulator.cluster;
 
 import dev.drover.controller.signer.SignerRecords;
+import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.signer.HandoverWait;
+import dev.drover.model.signer.SignerRecord;
+import dev.drover.simulator.cluster.SimulatedCheckRunner.ActiveCheck;
 import dev.drover.simulator.signer.chain.HandoverForecast;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lets time pass while signers wait for blocks that will arrive. */
@@ -18,6 +24,9 @@ public final class SimulatedHandovers {
 
   /** Limits a step in which a signer fails on each node that it reaches. */
   private static final int MAX_WAITS = 20;
+
+  /** The end of a trial is noticed with the next periodic decision at the latest. */
+  private static final Duration MAX_TRIAL = HandoverWait.LIMIT.multipliedBy(2);
 
   /** A wait whose signer has ended on all other nodes. */
   private record AwaitedBlock(Partition partition, String signer, String node, Instant after) {}
@@ -59,7 +68,10 @@ public final class SimulatedHandovers {
   private boolean awaitNext() {
     List<AwaitedBlock> blocks = findAwaitedBlocks();
     Optional<Instant> limit =
-        blocks.stream().flatMap(this::findReportTimes).max(Comparator.naturalOrder());
+        blocks.stream()
+            .flatMap(this::findReportTimes)
+            .max(Comparator.naturalOrder())
+            .or(() -> blocks.stream().flatMap(this::findTrialTime).findFirst());
     BooleanSupplier hasChanged = () -> !findAwaitedBlocks().equals(blocks);
     // A check that is due exactly at the limit must still run.
     return limit.isPresent()
@@ -77,6 +89,29 @@ public final class SimulatedHandovers {
                 forecast
                     .findReportTime(active.node(), block.after, world.machines().clock())
                     .stream());
+  }
+
+  /** Returns by when a wait goes to an idle node that would get the block, if there is one. */
+  private Stream<Instant> findTrialTime(AwaitedBlock block) {
+    SignerRecord record =
+        block.partition.state().status().memory().signerRecords().get(block.signer);
+    Instant now = world.machines().clock();
+    Set<String> following =
+        world.checks().activeChecks().stream()
+            .filter(active -> active.check().readsBlockTime())
+            .map(ActiveCheck::node)
+            .collect(Collectors.toSet());
+    if (record == null || !following.contains(block.node)) {
+      return Stream.empty();
+    }
+    HandoverForecast forecast = forecast(block);
+    return block.partition.leader().currentDecision().assessment().nodes().stream()
+        .filter(node -> node.online() && !node.standby())
+        .map(NodeAssessment::name)
+        .filter(node -> !following.contains(node) && !record.hasSignedLast(node))
+        .filter(node -> !record.followerTrials().containsKey(node))
+        .filter(node -> forecast.findReportTime(node, block.after, now).isPresent())
+        .map(node -> Collections.max(List.of(block.after, now)).plus(MAX_TRIAL));
   }
 
   private HandoverForecast forecast(AwaitedBlock block) {

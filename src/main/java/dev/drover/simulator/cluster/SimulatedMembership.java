@@ -3,6 +3,7 @@ package dev.drover.simulator.cluster;
 import dev.drover.controller.PreviousLeaderFencing;
 import dev.drover.controller.signer.SignerRecords;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.signer.ClockReadings;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
@@ -223,7 +224,7 @@ public final class SimulatedMembership {
         partition
             .controller()
             .changeStatusWithoutPlanning(
-                status -> SignerRecords.recordReboot(status, node, now()), now());
+                status -> SignerRecords.recordReboot(status, node, ClockReadings.at(now())), now());
       }
     }
     if (partition.state().status().quorate() != hasQuorum) {

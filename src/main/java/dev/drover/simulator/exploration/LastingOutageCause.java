@@ -14,6 +14,7 @@ import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.PairObstacle;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.cluster.SimulatedMachines;
+import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.signer.StalledHandover;
 import java.util.HashSet;
@@ -65,6 +66,12 @@ final class LastingOutageCause {
           "the chain is halted too, and another node may sign only after a new block",
           "wait for the chain; the signer then starts by itself");
     }
+    if (faults.count() > 1
+        && StalledHandover.find(service.id(), last).filter(this::getsNoBlocks).isPresent()) {
+      return uncounted(
+          "the backup receives no blocks either, and it may sign only after a new one",
+          "repair the backup, or bring another node back; `drover status` reports a backup that has fallen behind");
+    }
     if (events().anyMatch(this::breaksServiceEverywhere)) {
       return uncounted(
           "a check fails on every node, so neither a restart nor a move helps",
@@ -98,6 +105,10 @@ final class LastingOutageCause {
 
   private Optional<Outage> uncounted(String cause, String remedy) {
     return Optional.of(new Outage(service.id(), null, cause, remedy, false));
+  }
+
+  private boolean getsNoBlocks(StalledHandover handover) {
+    return events().anyMatch(new ChainEvent.NodeLags(handover.node(), null)::equals);
   }
 
   private Stream<ScenarioEvent> events() {

@@ -11,6 +11,7 @@ import dev.drover.format.cib.CibWriter;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.loading.DefaultScheduler;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.signer.ClockReadings;
 import dev.drover.model.signer.HandoverWait;
 import dev.drover.model.signer.KeyEndpoint;
 import dev.drover.model.signer.SignerConfig;
@@ -128,16 +129,34 @@ class HandoverEnforcerTest {
     fixture.controller.nodeLost("node1", fixture.now);
     FencingAssignment fencing = fixture.pendingFencings.values().iterator().next();
     fixture.controller.fencingFinished(fencing, true, "", at(101));
-    assertThat(record().endBesides("node2")).isEqualTo(at(104).toEpochMilli());
+    assertThat(record().endBesides("node2")).isEqualTo(at(105).toEpochMilli());
   }
 
   @Test
   void futureBlockDoesNotBecomeValidAsTimePasses() {
-    reportAt(100, "node2", 160);
     setStandby("node1", true);
+    reportAt(100, "node2", 160);
     assertThat(record().endBesides("node2")).isEqualTo(at(100).toEpochMilli());
     reportAt(200, "node2", 160);
     assertStarts(false);
+  }
+
+  @Test
+  void knownFutureBlockRaisesTheEnd() {
+    reportAt(90, "node2", 160);
+    fixture.now = at(100);
+    setStandby("node1", true);
+    assertThat(record().endBesides("node2")).isEqualTo(at(170).toEpochMilli());
+  }
+
+  @Test
+  void futureBlockOfAChangedCheckDoesNotRaiseTheEnd() throws Exception {
+    reportAt(100, "node2", 160);
+    fixture.controller.configurationChanged(
+        edited(file -> file.replace("9000", "9001")), fixture.now);
+    fixture.finishOperations();
+    setStandby("node1", true);
+    assertThat(record().endBesides("node2")).isEqualTo(at(100).toEpochMilli());
   }
 
   @Test
@@ -203,7 +222,8 @@ class HandoverEnforcerTest {
   }
 
   @Test
-  void exportedStateKeepsTheReboots() throws Exception {
+  void exportedStateKeepsTheRebootsAndTrials() throws Exception {
+    setStandby("node1", true);
     startDaemon("node1", "node1-2", "boot-2");
     StringWriter cib = new StringWriter();
     CibWriter.write(fixture.replicatedState, cib);
@@ -216,6 +236,9 @@ class HandoverEnforcerTest {
 
     assertThat(read.status().memory().signerRecords().get("peer").reboots())
         .containsOnlyKeys("node1");
+    assertThat(read.status().memory().signerRecords().get("peer").trials())
+        .isNotEmpty()
+        .isEqualTo(record().trials());
   }
 
   @Test
@@ -378,7 +401,8 @@ class HandoverEnforcerTest {
   void gateRefusesASignerThatHasDetectedAnother() {
     detectOtherSigner("peer");
     HandoverEnforcer enforcer =
-        new HandoverEnforcer(new WorkingState(fixture.replicatedState), () -> {});
+        new HandoverEnforcer(
+            new WorkingState(fixture.replicatedState), () -> {}, ClockReadings::at);
     assertThat(enforcer.permits(operation(Task.START, "peer", "node1"), null, fixture.now))
         .isFalse();
     assertThat(enforcer.permits(operation(Task.STOP, "peer", "node1"), null, fixture.now)).isTrue();
@@ -417,7 +441,8 @@ class HandoverEnforcerTest {
             new SignerConflict(
                 "peer", "node2", at(111).toEpochMilli(), SignerConflict.Kind.STRAY_KEY));
     HandoverEnforcer gate =
-        new HandoverEnforcer(new WorkingState(fixture.replicatedState), () -> {});
+        new HandoverEnforcer(
+            new WorkingState(fixture.replicatedState), () -> {}, ClockReadings::at);
     assertThat(gate.permits(operation(Task.START, "citizen", "node1"), null, at(111))).isFalse();
   }
 
@@ -451,7 +476,8 @@ class HandoverEnforcerTest {
         new ClusterState(
             ClusterFileReader.read(file, "c.yaml").configuration(),
             fixture.replicatedState.status());
-    HandoverEnforcer enforcer = new HandoverEnforcer(new WorkingState(state), () -> {});
+    HandoverEnforcer enforcer =
+        new HandoverEnforcer(new WorkingState(state), () -> {}, ClockReadings::at);
     PlannedOperation promotion = operation(Task.PROMOTE, "peer", "node1");
     assertThat(enforcer.permits(promotion, null, fixture.now)).isTrue();
     assertThat(enforcer.permits(promotion, Set.of("peer"), fixture.now)).isFalse();
@@ -515,7 +541,8 @@ class HandoverEnforcerTest {
     setStandby("node1", true);
     reportAt(110, "node2", 110);
     HandoverEnforcer enforcer =
-        new HandoverEnforcer(new WorkingState(fixture.replicatedState), () -> {});
+        new HandoverEnforcer(
+            new WorkingState(fixture.replicatedState), () -> {}, ClockReadings::at);
     PlannedOperation start = operation(Task.START, "peer", "node2");
     assertThat(enforcer.permits(start, null, fixture.now)).isTrue();
     enforcer.operationStarted(operation(Task.START, "citizen", "node2"), fixture.now);
@@ -544,7 +571,9 @@ class HandoverEnforcerTest {
     SignerRecord taken =
         record().withPresence("node2", SignerRecord.Presence.UNACCOUNTED).takenOverBy("node1");
     SignerConfig signer = SignerConfig.in(state.configuration()).get(0);
-    assertThat(SignerRecords.update(taken, signer, state, at(200)).endBesides("node1"))
+    assertThat(
+            SignerRecords.update(taken, signer, state, ClockReadings.at(at(200)))
+                .endBesides("node1"))
         .isEqualTo(at(200).toEpochMilli());
   }
 

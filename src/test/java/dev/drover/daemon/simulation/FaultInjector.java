@@ -240,6 +240,11 @@ public final class FaultInjector {
           once(
               () ->
                   machine.clockOffset = machine.clockOffset.plusSeconds(Long.parseLong(argument)));
+      case WRONG_CLOCK -> {
+        long seconds = Long.parseLong(argument);
+        machine.clockOffset = machine.clockOffset.plusSeconds(seconds);
+        yield () -> machine.clockOffset = machine.clockOffset.minusSeconds(seconds);
+      }
       case ISOLATE -> add(network.cuts, (from, to, link) -> from.equals(node) || to.equals(node));
       case SWITCH_OUTAGE -> add(network.cuts, (from, to, link) -> true);
       case PARTITION -> {

@@ -18,8 +18,10 @@ public enum Mix {
   FOREIGN(Set.of(Setup.Feature.UNIT, Setup.Feature.GUARDED_UNIT)),
   /** Pairs that take over without fencing: see {@link TwiceMix}. */
   TWICE(Set.of(Setup.Feature.SAFE_TWICE)),
-  /** Validators with a handover, halts, lag and wrong clocks: see {@link SignerMix}. */
+  /** Validators with a handover, halts, lag and inexact clocks: see {@link SignerMix}. */
   SIGNER(Set.of(Setup.Feature.ANY_FAULTS, Setup.Feature.NO_HANDOVER)),
+  /** The same with clocks that are up to an hour wrong: see {@link WrongClocks}. */
+  CLOCKS(Set.of()),
   /** Saturated disks and slow restarts: see {@link SlowMix}. */
   SLOW(Set.of()),
 

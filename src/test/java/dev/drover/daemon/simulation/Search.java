@@ -64,6 +64,7 @@ public final class Search implements Callable<Integer> {
               + " `fencing` for faults of devices, `foreign` for starts from outside the cluster,"
               + " `late` for devices that act late,"
               + " `signer` for validators whose votes are compared,"
+              + " `clocks` for the same with clocks that are up to an hour wrong,"
               + " `slow` for syncs of 0.3 to 4 s and slow restarts,"
               + " `warm` for the warm-up, `patience` for a long node timeout.")
   Set<Mix> mixes = EnumSet.noneOf(Mix.class);

@@ -17,6 +17,7 @@ final class SignerMix {
   private static final List<String> FILES =
       List.of("peer-and-citizen.yaml", "role-commands.yaml", "followers.yaml");
   private static final List<Long> BURST_STARTS = List.of(50_000L, 300_000L);
+  private static final List<Long> BURSTS_WITH_WRONG_CLOCKS = List.of(150_000L, 420_000L);
   private static final long SWITCHOVER_START = 180_000;
 
   private static final List<Kind> DEPARTURES =
@@ -61,16 +62,31 @@ final class SignerMix {
   List<Step> steps() {
     List<Step> steps = new ArrayList<>(clockErrors());
     for (long start : BURST_STARTS) {
-      steps.addAll(faultsOfChain(start));
-      Kind departure = dice.pick(DEPARTURES);
-      String node = departure == Kind.MOVE_AND_CLEAR ? Step.BYSTANDER : Step.HOST;
-      steps.add(step(start + dice.millis(0, 2), Trigger.NOW, departure, node));
-      for (int count = dice.between(0, 3); count > 0; count--) {
-        steps.add(furtherFault(start + dice.millis(0, 25)));
-      }
+      steps.addAll(burst(start));
     }
     if (dice.chance(0.4)) {
       steps.addAll(switchoverToBrokenBackup());
+    }
+    return steps;
+  }
+
+  List<Step> stepsWithWrongClocks() {
+    WrongClocks clocks = new WrongClocks(file.nodeNames(), dice);
+    List<Step> steps = new ArrayList<>();
+    for (long start : BURSTS_WITH_WRONG_CLOCKS) {
+      steps.addAll(clocks.around(start));
+      steps.addAll(burst(start));
+    }
+    return steps;
+  }
+
+  private List<Step> burst(long start) {
+    List<Step> steps = faultsOfChain(start);
+    Kind departure = dice.pick(DEPARTURES);
+    String node = departure == Kind.MOVE_AND_CLEAR ? Step.BYSTANDER : Step.HOST;
+    steps.add(step(start + dice.millis(0, 2), Trigger.NOW, departure, node));
+    for (int count = dice.between(0, 3); count > 0; count--) {
+      steps.add(furtherFault(start + dice.millis(0, 25)));
     }
     return steps;
   }

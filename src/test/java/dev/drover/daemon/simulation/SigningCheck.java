@@ -20,6 +20,10 @@ final class SigningCheck {
   private final SimulatedCluster cluster;
   private final SignerSettings signer;
   private long faultsEndMillis;
+
+  /** How much the wrong clocks so far may have lengthened a wait. */
+  private long clockErrorMillis;
+
   private long missedVoteMillis;
   private boolean hasCleanedUp;
 
@@ -33,7 +37,7 @@ final class SigningCheck {
     cluster.faults.listener = (step, machine) -> stepBegins(step);
     steps.forEach(cluster.faults::schedule);
     cluster.time.every(Duration.ofMillis(500), this::observe);
-    if (!cluster.time.runUntil(this::isSteady, Duration.ofHours(1))) {
+    if (!cluster.time.runUntil(this::isSteady, Duration.ofHours(6))) {
       cluster.violate(Violation.Guarantee.SIGNING_RESUMES, "the cluster does not come to rest");
     }
   }
@@ -47,6 +51,9 @@ final class SigningCheck {
   private void stepBegins(Step step) {
     faultsEndMillis = Math.max(faultsEndMillis, cluster.time.millis() + step.durationMillis());
     hasCleanedUp = false;
+    if (step.kind() == Step.Kind.WRONG_CLOCK) {
+      clockErrorMillis += Math.abs(Long.parseLong(step.argument())) * 1000;
+    }
   }
 
   private boolean isSteady() {
@@ -63,7 +70,7 @@ final class SigningCheck {
     }
     missedVoteMillis = cluster.time.millis();
     long quietMillis = missedVoteMillis - faultsEndMillis;
-    if (quietMillis > RESUMPTION_MILLIS + signer.maxWait().toMillis()) {
+    if (quietMillis > RESUMPTION_MILLIS + signer.maxWait().toMillis() + clockErrorMillis) {
       cluster.violate(
           Violation.Guarantee.SIGNING_RESUMES,
           "nobody votes, although the last fault ended %d s ago".formatted(quietMillis / 1000));

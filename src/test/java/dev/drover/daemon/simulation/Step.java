@@ -82,6 +82,8 @@ public record Step(
     FILL_DISK,
     /** Sets the wall clock ahead by the argument in seconds. */
     JUMP_CLOCK,
+    /** The same, but the clock is corrected at the end of the step. */
+    WRONG_CLOCK,
     /** Cuts all links of the node, and its path to the power switch. */
     ISOLATE,
     /** Separates the node and those in the argument from the others. All reach the power switch. */

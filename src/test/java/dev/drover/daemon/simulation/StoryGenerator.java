@@ -35,9 +35,11 @@ public final class StoryGenerator {
 
   private static Story draw(long seed, Set<Mix> mixes) {
     Dice dice = new Dice(new SplittableRandom(seed).split());
-    if (mixes.contains(Mix.SIGNER)) {
+    if (mixes.contains(Mix.SIGNER) || mixes.contains(Mix.CLOCKS)) {
       SignerMix signerMix = new SignerMix(seed, dice);
-      return inOrder(signerMix.setup, signerMix.steps());
+      return inOrder(
+          signerMix.setup,
+          mixes.contains(Mix.CLOCKS) ? signerMix.stepsWithWrongClocks() : signerMix.steps());
     }
     Setup setup = SetupGenerator.draw(seed, dice);
     if (mixes.isEmpty() && setup.members() > 1 && dice.chance(0.12)) {

@@ -71,6 +71,8 @@ class ChainFaultsTest {
         .startsWith("the chain is halted");
     assertThat(effects.get("a loses power, b lags 20s behind the chain").downtime())
         .isEqualTo(effects.get("a loses power").downtime().plusSeconds(20));
+    assertThat(effects.get("a loses power, b receives no more blocks").reason())
+        .startsWith("b does not follow the chain");
   }
 
   @ParameterizedTest

@@ -53,4 +53,10 @@ class SignerVotesTest {
   void generatedStoryKeepsTheGuarantees(long seed) {
     assertThat(StoryGenerator.generate(seed, Set.of(Mix.SIGNER)).run(line -> {})).isEmpty();
   }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void generatedStoryWithWrongClocksKeepsTheGuarantees(long seed) {
+    assertThat(StoryGenerator.generate(seed, Set.of(Mix.CLOCKS)).run(line -> {})).isEmpty();
+  }
 }

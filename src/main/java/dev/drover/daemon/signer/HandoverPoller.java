@@ -3,23 +3,27 @@ package dev.drover.daemon.signer;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.daemon.leader.ClockComparison;
 import dev.drover.model.signer.HandoverWait;
 import dev.drover.model.signer.SignerConfig;
 import dev.drover.protocol.MemberRequest;
 import java.time.Duration;
 
 /**
- * Has the node on which a signer waits read its newest block, while this member leads. A handover
- * then does not wait for the interval of a check. On the event loop only.
+ * Asks for what a handover needs, while this member leads: the clocks of the nodes, and the newest
+ * block of the node on which a signer waits. The wait then does not depend on the interval of a
+ * check. On the event loop only.
  */
-public final class AwaitedBlockPoller {
+public final class HandoverPoller {
   /** Gives a read in each second, even if a request is delayed a little. */
   private static final Duration INTERVAL = Duration.ofMillis(750);
 
   private final CommandDependencies dependencies;
   private final NodeContext context;
+  private final ClockComparison clocks;
 
-  public AwaitedBlockPoller(CommandDependencies dependencies) {
+  public HandoverPoller(CommandDependencies dependencies, ClockComparison clocks) {
+    this.clocks = clocks;
     this.dependencies = dependencies;
     this.context = dependencies.context();
   }
@@ -31,6 +35,7 @@ public final class AwaitedBlockPoller {
 
   private void sendRequests() {
     ActiveLeader leader = dependencies.leadershipManager().activeLeader();
+    clocks.poll(leader);
     if (leader == null) {
       return;
     }
