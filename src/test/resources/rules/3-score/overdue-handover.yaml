@@ -40,8 +40,21 @@
     concludes:
       - PrefersNode: [Peer, n2, 30000, an overdue handover]
   silent:
-    - changed: {TriedFollower: {blockTimeMs: 5001}}
-    - changed: {TriedFollower: {advancing: true}}
+    - changed: {TriedFollower: {node: n2, blockTimeMs: 5000}}
+    - changed: {TriedFollower: {node: n1, advancing: true}}
+
+"A signer whose wait has stalled at the same block on two nodes returns to the one that had it last":
+  fires:
+    given:
+      - MayWaitOn: [peer, Peer, n2]
+      - TriedFollower: {resource: peer, node: n1, current: true, blockTimeMs: 5000}
+      - TriedFollower: {resource: peer, node: n2, blockTimeMs: 5000, hadSigner: true}
+    concludes:
+      - PrefersNode: [Peer, n2, 28000, an overdue handover]
+  silent:
+    - changed: {TriedFollower: {node: n2, blockTimeMs: 4999}}
+    - changed: {TriedFollower: {node: n2, hadSigner: false}}
+    - changed: {TriedFollower: {node: n1, advancing: true}}
 
 "A signer that has taken its wait to another node stays there while its follower does not run there":
   fires:

@@ -13,6 +13,7 @@ import dev.drover.model.contract.Stage;
  * @param finished whether its follower has had a minute there, after the time to start
  * @param advancing whether the trial is finished, and a new block has arrived in its last minute
  * @param blockTimeMs the newest block there during the wait, in milliseconds since 1970; 0 if none
+ * @param hadSigner whether the node was the last to take the signer over, even if it has rebooted
  */
 @InputFact(from = Stage.ASSESS)
 public record TriedFollower(
@@ -21,4 +22,5 @@ public record TriedFollower(
     boolean current,
     boolean finished,
     boolean advancing,
-    long blockTimeMs) {}
+    long blockTimeMs,
+    boolean hadSigner) {}

@@ -98,7 +98,8 @@ public final class HandoverFacts {
                 trial.isCurrent(),
                 trial.reception() != FollowerTrial.Reception.PENDING,
                 trial.reception() == FollowerTrial.Reception.ADVANCING,
-                trial.blockTime()));
+                trial.blockTime(),
+                node.name().equals(recordOf(signer).owner())));
       }
     }
     return facts;

@@ -29,7 +29,7 @@ public final class SimulatedHandovers {
   private static final Duration MAX_TRIAL = HandoverWait.LIMIT.multipliedBy(2);
 
   /** A wait whose signer has ended on all other nodes. */
-  private record AwaitedBlock(Partition partition, String signer, String node, Instant after) {}
+  private record AwaitedBlock(Partition partition, String signer, String node, Instant end, Instant after) {}
 
   private final SimulatedWorld world;
   private boolean decidesAtEachBlock = true;
@@ -67,11 +67,14 @@ public final class SimulatedHandovers {
   /** Returns whether a wait has ended. */
   private boolean awaitNext() {
     List<AwaitedBlock> blocks = findAwaitedBlocks();
+    // A wrong clock or block time can put an end years ahead.
+    Instant latestEnd = world.machines().clock().plus(HandoverWait.LIMIT);
+    List<AwaitedBlock> near = blocks.stream().filter(each -> each.end.isBefore(latestEnd)).toList();
     Optional<Instant> limit =
-        blocks.stream()
+        near.stream()
             .flatMap(this::findReportTimes)
             .max(Comparator.naturalOrder())
-            .or(() -> blocks.stream().flatMap(this::findTrialTime).findFirst());
+            .or(() -> near.stream().flatMap(this::findTrialTime).findFirst());
     BooleanSupplier hasChanged = () -> !findAwaitedBlocks().equals(blocks);
     // A check that is due exactly at the limit must still run.
     return limit.isPresent()
@@ -128,6 +131,7 @@ public final class SimulatedHandovers {
                 partition,
                 wait.resource(),
                 wait.node(),
+                Objects.requireNonNull(wait.endedAt()),
                 Objects.requireNonNull(wait.awaitedTime())));
       }
     }

@@ -170,7 +170,8 @@ class HandoverInClusterTest {
       others.forEach(name -> cluster.machine(name).powerOff());
       cluster.machine("node1").powerOff();
       cluster.boot("node1", "node2", Setup.WITNESS);
-      cluster.runFor(Duration.ofSeconds(100));
+      // The follower is tried on node2 meanwhile.
+      cluster.runFor(Duration.ofMinutes(5));
       assertThat(cluster.countCalls("start peer")).isEqualTo(2);
       assertThat(status(cluster))
           .contains("node1 signed last, but may have lost its newest blocks in a reboot");

@@ -13,13 +13,13 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the handover on daemons whose clocks or block times are wrong. */
 @Tag(TestLevel.SWEEPS)
 class WrongClockTest {
   private static final Duration PAUSE = Duration.ofSeconds(12);
-  private static final String YEAR_2100 = "4102444800000";
 
   @ParameterizedTest
   @ValueSource(strings = {"node1", "node2"})
@@ -107,18 +107,19 @@ class WrongClockTest {
     }
   }
 
-  @Test
-  void statusNamesTheBlockThatBlocksAHandoverUntilTheWaitIsSkipped() {
+  @ParameterizedTest
+  @CsvSource({"4102444800000, 2100-01-01T00:00:00Z", "1767225600000000000, +56003"})
+  void statusNamesTheBlockThatBlocksAHandoverUntilTheWaitIsSkipped(String millis, String date) {
     try (ScriptedCluster cluster = PeerCluster.start()) {
       cluster.succeed(
-          "attribute-set", Map.of("node", "node2", "name", "block-time", "value", YEAR_2100));
+          "attribute-set", Map.of("node", "node2", "name", "block-time", "value", millis));
 
       cluster.cutPower("node1");
       cluster.runFor(Duration.ofSeconds(45));
 
       assertThat(cluster.countCalls("start peer node2")).isZero();
       assertThat(PeerCluster.status(cluster))
-          .contains("node2 had reported a block of 2100-01-01T00:00:00Z", "skip-wait");
+          .contains("node2 had reported a block of " + date, "skip-wait");
       cluster.succeed("skip-wait", Map.of("resource", "peer", "accept-double-signing", "true"));
       cluster.awaitRunning("peer", "node2");
     }
