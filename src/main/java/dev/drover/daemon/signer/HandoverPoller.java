@@ -8,6 +8,7 @@ import dev.drover.model.signer.HandoverWait;
 import dev.drover.model.signer.SignerConfig;
 import dev.drover.protocol.MemberRequest;
 import java.time.Duration;
+import java.time.Instant;
 
 /**
  * Asks for what a handover needs, while this member leads: the clocks of the nodes, and the newest
@@ -40,8 +41,7 @@ public final class HandoverPoller {
       return;
     }
     for (HandoverWait wait : leader.handoverWaits()) {
-      if (wait.endedAt() != null
-          && !wait.isOverdue(context.clock().instant())
+      if (isBlockDue(wait)
           && dependencies.membership().reachableNodes().contains(wait.node())) {
         SignerConfig.in(leader.state().configuration()).stream()
             .filter(signer -> signer.resource().equals(wait.resource()))
@@ -49,6 +49,13 @@ public final class HandoverPoller {
                 signer -> send(wait.node(), new MemberRequest.ReadBlockTime(signer.attribute())));
       }
     }
+  }
+
+  /** A wrong clock or block time can put an end years ahead. */
+  private boolean isBlockDue(HandoverWait wait) {
+    Instant now = context.clock().instant();
+    Instant end = wait.endedAt();
+    return end != null && end.isBefore(now.plus(HandoverWait.LIMIT)) && !wait.isOverdue(now);
   }
 
   private void send(String node, MemberRequest request) {
