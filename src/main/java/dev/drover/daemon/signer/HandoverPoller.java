@@ -41,8 +41,7 @@ public final class HandoverPoller {
       return;
     }
     for (HandoverWait wait : leader.handoverWaits()) {
-      if (isBlockDue(wait)
-          && dependencies.membership().reachableNodes().contains(wait.node())) {
+      if (isBlockDue(wait) && dependencies.membership().reachableNodes().contains(wait.node())) {
         SignerConfig.in(leader.state().configuration()).stream()
             .filter(signer -> signer.resource().equals(wait.resource()))
             .forEach(

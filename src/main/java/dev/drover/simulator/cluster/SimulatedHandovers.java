@@ -29,7 +29,8 @@ public final class SimulatedHandovers {
   private static final Duration MAX_TRIAL = HandoverWait.LIMIT.multipliedBy(2);
 
   /** A wait whose signer has ended on all other nodes. */
-  private record AwaitedBlock(Partition partition, String signer, String node, Instant end, Instant after) {}
+  private record AwaitedBlock(
+      Partition partition, String signer, String node, Instant end, Instant after) {}
 
   private final SimulatedWorld world;
   private boolean decidesAtEachBlock = true;
