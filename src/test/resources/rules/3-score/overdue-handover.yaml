@@ -3,7 +3,6 @@
     given:
       - Signer: [peer, Peer, STARTED, 5000]
       - ChainFollower: [peer, citizen, citizen]
-      - Resource: citizen
       - TriedFollower: {resource: peer, node: n1, current: true, finished: true}
       - HandoverState: {resource: peer, node: n1, awaitedTimeMs: 40000}
       - CurrentTime: {seconds: 100}
@@ -20,7 +19,7 @@
     - with: {CloneOptions: {resource: citizen}}
     - with: {MaySign: [peer, n1]}
     - with: {MaySign: [peer, n2]}
-    - with: {ScoreOnNode: {resource: citizen, node: n2, score: -INFINITY}}
+    - with: [{Resource: citizen}, {ScoreOnNode: {resource: citizen, node: n2, score: -INFINITY}}]
 
 "A signer whose wait is overdue prefers the nodes that it has not tried":
   fires:
@@ -61,12 +60,11 @@
     given:
       - Signer: [peer, Peer, STARTED, 5000]
       - ChainFollower: [peer, citizen, citizen]
-      - Resource: citizen
       - TriedFollower: {resource: peer, node: n1}
       - TriedFollower: {resource: peer, node: n2, current: true}
     concludes:
       - PrefersNode: [Peer, n2, 25000, an overdue handover]
   silent:
-    - with: {Active: [citizen, n2, STARTED]}
+    - with: [{Resource: citizen}, {Active: [citizen, n2, STARTED]}]
     - with: {MaySign: [peer, n2]}
     - with: {CloneOptions: {resource: citizen}}

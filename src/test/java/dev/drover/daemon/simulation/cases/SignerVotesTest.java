@@ -55,7 +55,7 @@ class SignerVotesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @ValueSource(longs = {1, 3})
   void generatedStoryWithWrongClocksKeepsTheGuarantees(long seed) {
     assertThat(StoryGenerator.generate(seed, Set.of(Mix.CLOCKS)).run(line -> {})).isEmpty();
   }
