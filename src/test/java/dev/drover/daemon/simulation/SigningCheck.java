@@ -17,9 +17,16 @@ final class SigningCheck {
   /** A story ends when the signer has voted at every height for so long after the last fault. */
   private static final long STEADY_MILLIS = 30_000;
 
+  /** Wrong clocks may lengthen a wait by hours. A story follows it only for so long. */
+  private static final long MAX_LENGTHENING_MILLIS = 400_000;
+
   private final SimulatedCluster cluster;
   private final SignerSettings signer;
   private long faultsEndMillis;
+
+  /** How much the wrong clocks so far may have lengthened a wait. */
+  private long clockErrorMillis;
+
   private long missedVoteMillis;
   private boolean hasCleanedUp;
 
@@ -33,7 +40,7 @@ final class SigningCheck {
     cluster.faults.listener = (step, machine) -> stepBegins(step);
     steps.forEach(cluster.faults::schedule);
     cluster.time.every(Duration.ofMillis(500), this::observe);
-    if (!cluster.time.runUntil(this::isSteady, Duration.ofHours(1))) {
+    if (!cluster.time.runUntil(() -> isSteady() || waitsOutWrongClocks(), Duration.ofHours(1))) {
       cluster.violate(Violation.Guarantee.SIGNING_RESUMES, "the cluster does not come to rest");
     }
   }
@@ -47,11 +54,20 @@ final class SigningCheck {
   private void stepBegins(Step step) {
     faultsEndMillis = Math.max(faultsEndMillis, cluster.time.millis() + step.durationMillis());
     hasCleanedUp = false;
+    if (step.kind() == Step.Kind.WRONG_CLOCK) {
+      clockErrorMillis += Math.abs(Long.parseLong(step.argument())) * 1000;
+    }
   }
 
   private boolean isSteady() {
     return cluster.faults.isFinished()
         && cluster.time.millis() > Math.max(faultsEndMillis, missedVoteMillis) + STEADY_MILLIS;
+  }
+
+  private boolean waitsOutWrongClocks() {
+    return cluster.faults.isFinished()
+        && clockErrorMillis > MAX_LENGTHENING_MILLIS
+        && missedVoteMillis > faultsEndMillis + MAX_LENGTHENING_MILLIS;
   }
 
   private void observe() {
@@ -63,7 +79,7 @@ final class SigningCheck {
     }
     missedVoteMillis = cluster.time.millis();
     long quietMillis = missedVoteMillis - faultsEndMillis;
-    if (quietMillis > RESUMPTION_MILLIS + signer.maxWait().toMillis()) {
+    if (quietMillis > RESUMPTION_MILLIS + signer.maxWait().toMillis() + clockErrorMillis) {
       cluster.violate(
           Violation.Guarantee.SIGNING_RESUMES,
           "nobody votes, although the last fault ended %d s ago".formatted(quietMillis / 1000));
