@@ -324,11 +324,10 @@ resource:
       use the priorities, to choose the member that survives a network split.
   critical:
     type: boolean
-    default: "true"
     meaning: >-
       With `false`, the resource does not move healthy resources that come before it in a group, or that it is colocated
       with, unless the colocation has `influence: true`. Also, no healthy resource of equal priority moves to free capacity
-      for it.
+      for it. The default is `true`, except for the sidecar of a signer in a cluster file.
   target-role:
     type: choice
     values: [Stopped, Started, Unpromoted, Promoted]

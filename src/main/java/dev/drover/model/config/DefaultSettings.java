@@ -1,5 +1,6 @@
 package dev.drover.model.config;
 
+import static dev.drover.model.config.OperationOptions.ON_FAIL;
 import dev.drover.model.AgentId;
 import dev.drover.model.CheckOptions;
 import dev.drover.model.DurationParser;
@@ -39,6 +40,7 @@ public final class DefaultSettings {
   private final Map<String, Map<String, String>> options = new HashMap<>();
   private final Map<String, List<OperationConfig>> monitors = new HashMap<>();
   private final Set<String> cloned = new HashSet<>();
+  private final Set<String> blockingStops = new HashSet<>();
 
   private DefaultSettings() {}
 
@@ -61,7 +63,30 @@ public final class DefaultSettings {
         settings.options.put(resource.id(), Map.of(STICKINESS, "1"));
       }
     }
+    if (configuration.allResources().anyMatch(SignerOptions::areSetIn)
+        || SignerOptions.areSetIn(general)) {
+      settings.addSidecars(configuration);
+    }
     return settings;
+  }
+
+  /** A sidecar neither moves its signer, nor has the signer's node fenced without need. */
+  private void addSidecars(Configuration configuration) {
+    Sidecars search = new Sidecars(configuration);
+    Set<String> sidecars = search.find();
+    for (ResourceConfig resource : configuration.allResources().toList()) {
+      Set<String> primitives = DependencyChains.primitivesIn(resource);
+      if (!primitives.isEmpty() && sidecars.containsAll(primitives)) {
+        Map<String, String> values = new LinkedHashMap<>(optionsOf(resource.id()));
+        values.put(Sidecars.CRITICAL, "false");
+        options.put(resource.id(), values);
+      }
+    }
+    if (!SettingSet.combine(configuration.operationDefaults()).containsKey(ON_FAIL)) {
+      configuration.resources().stream()
+          .filter(each -> sidecars.contains(each.id()) && !search.isStopAwaited(each))
+          .forEach(each -> blockingStops.add(each.id()));
+    }
   }
 
   /** A device fences whether or not it runs, and a node's connection has its own recovery. */
@@ -203,6 +228,28 @@ public final class DefaultSettings {
   /** Whether a resource is part of a cloned service. */
   public boolean isCloned(String resource) {
     return cloned.contains(resource);
+  }
+
+  /** Returns the stated operations of a primitive, with its default response to a failed stop. */
+  public List<OperationConfig> withStopResponse(ResourceConfig primitive) {
+    if (!blockingStops.contains(primitive.id())) {
+      return primitive.operations();
+    }
+    List<OperationConfig> operations = new ArrayList<>(primitive.operations());
+    if (operations.stream().noneMatch(each -> Task.STOP.matches(each.name()))) {
+      operations.add(OperationConfig.of(primitive.id() + "-stop", Task.STOP.text(), "0", null));
+    }
+    operations.replaceAll(each -> Task.STOP.matches(each.name()) ? blockByDefault(each) : each);
+    return operations;
+  }
+
+  private static OperationConfig blockByDefault(OperationConfig stop) {
+    Map<String, String> attributes = new LinkedHashMap<>(stop.attributes());
+    if (!SettingSet.combine(stop.meta()).containsKey(ON_FAIL)) {
+      attributes.putIfAbsent(ON_FAIL, "block");
+    }
+    return new OperationConfig(
+        stop.id(), stop.name(), stop.interval(), attributes, stop.meta(), stop.parameters());
   }
 
   /** Returns a monitor for each role for which a primitive states none. */

@@ -11,7 +11,10 @@ public final class SignerOptions {
 
   /** Whether a resource itself has one of them. */
   static boolean areSetIn(ResourceConfig resource) {
-    Map<String, String> options = SettingSet.combine(resource.meta());
+    return areSetIn(SettingSet.combine(resource.meta()));
+  }
+
+  static boolean areSetIn(Map<String, String> options) {
     return options.containsKey(HANDOVER_MARGIN) || options.containsKey(OTHER_SIGNER_EXIT_CODES);
   }
 }

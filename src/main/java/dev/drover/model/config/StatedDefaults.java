@@ -82,7 +82,7 @@ public final class StatedDefaults {
     return configuration
         .withResources(
             configuration.resources().stream()
-                .map(outermost -> withMonitors(withOptions(outermost)))
+                .map(outermost -> withOperations(withCritical(withOptions(outermost), false)))
                 .toList())
         .withConstraints(
             new ConstraintsByType(
@@ -94,6 +94,7 @@ public final class StatedDefaults {
 
   private ResourceConfig withOptions(ResourceConfig outermost) {
     Map<String, String> values = new LinkedHashMap<>(defaults.optionsOf(outermost.id()));
+    values.remove(Sidecars.CRITICAL);
     values.keySet().removeAll(SettingSet.combine(configuration.resourceDefaults()).keySet());
     values.keySet().removeAll(SettingSet.combine(outermost.meta()).keySet());
     if (values.isEmpty()) {
@@ -124,12 +125,36 @@ public final class StatedDefaults {
     return member.with(sets, member.utilization(), member.members());
   }
 
-  private ResourceConfig withMonitors(ResourceConfig resource) {
-    List<OperationConfig> operations = new ArrayList<>(resource.operations());
+  /** States for each sidecar whether it is critical. In a CIB, it is. */
+  private ResourceConfig withCritical(ResourceConfig resource, boolean isInherited) {
+    boolean isStated =
+        isInherited
+            || SettingSet.combine(resource.meta()).containsKey(Sidecars.CRITICAL)
+            || SettingSet.combine(configuration.resourceDefaults()).containsKey(Sidecars.CRITICAL);
+    boolean isSidecar = defaults.optionsOf(resource.id()).containsKey(Sidecars.CRITICAL);
+    List<SettingSet> sets = new ArrayList<>(resource.meta());
+    if (isSidecar && !isStated) {
+      String value = Boolean.toString(configuration.fileDefaults() == null);
+      sets.add(
+          SettingSet.unconditional(resource.id() + "-sidecar", Map.of(Sidecars.CRITICAL, value)));
+    }
+    List<ResourceConfig> members =
+        resource.members().stream()
+            .map(member -> withCritical(member, isStated || isSidecar))
+            .toList();
+    return resource.with(sets, resource.utilization(), members);
+  }
+
+  private ResourceConfig withOperations(ResourceConfig resource) {
+    List<OperationConfig> operations =
+        new ArrayList<>(
+            configuration.fileDefaults() == null
+                ? resource.operations()
+                : defaults.withStopResponse(resource));
     for (OperationConfig monitor : defaults.monitorsOf(resource.id())) {
       operations.add(isMonitored.test(resource.id()) ? monitor : disable(monitor));
     }
-    List<ResourceConfig> members = resource.members().stream().map(this::withMonitors).toList();
+    List<ResourceConfig> members = resource.members().stream().map(this::withOperations).toList();
     return resource
         .with(resource.meta(), resource.utilization(), members)
         .withSettings(resource.meta(), resource.parameters(), resource.utilization(), operations);

@@ -86,7 +86,7 @@ final class ResourceDefinitions {
               resolvedOptions,
               parameters(resource, enclosing),
               resource.utilization(),
-              withDefaultMonitors(resource),
+              withDefaultOperations(resource),
               inClone,
               false,
               FormerSettings.UNKNOWN));
@@ -106,11 +106,10 @@ final class ResourceDefinitions {
     }
   }
 
-  private List<OperationConfig> withDefaultMonitors(ResourceConfig primitive) {
+  private List<OperationConfig> withDefaultOperations(ResourceConfig primitive) {
     List<OperationConfig> monitors = defaultSettings.monitorsOf(primitive.id());
-    return monitors.isEmpty()
-        ? primitive.operations()
-        : Stream.concat(primitive.operations().stream(), monitors.stream()).toList();
+    List<OperationConfig> stated = defaultSettings.withStopResponse(primitive);
+    return monitors.isEmpty() ? stated : Stream.concat(stated.stream(), monitors.stream()).toList();
   }
 
   /** Whether nobody has set the pause before a retry of a resource. */
