@@ -20,7 +20,10 @@ public final class SignerOptions {
 
   /** Whether a resource itself has a handover, or exit codes for another signer. */
   static boolean areSetIn(ResourceConfig resource) {
-    Map<String, String> options = SettingSet.combine(resource.meta());
+    return areSetIn(SettingSet.combine(resource.meta()));
+  }
+
+  static boolean areSetIn(Map<String, String> options) {
     return options.containsKey(HANDOVER_MARGIN) || options.containsKey(OTHER_SIGNER_EXIT_CODES);
   }
 }
