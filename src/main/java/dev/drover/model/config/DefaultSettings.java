@@ -1,6 +1,7 @@
 package dev.drover.model.config;
 
 import static dev.drover.model.config.OperationOptions.ON_FAIL;
+
 import dev.drover.model.AgentId;
 import dev.drover.model.CheckOptions;
 import dev.drover.model.DurationParser;

@@ -93,7 +93,8 @@ final class DependencyChains {
       }
       names.addAll(0, members);
     }
-    return chainOf(Stream.concat(pair(colocation.primary(), colocation.dependent()), names.stream()));
+    return chainOf(
+        Stream.concat(pair(colocation.primary(), colocation.dependent()), names.stream()));
   }
 
   Chain of(OrderConstraint order) {

@@ -446,8 +446,7 @@ class HandoverEnforcerTest {
   @Test
   void detectionUnderAFormerNameLastsUntilACleanupOfTheNewOne() throws Exception {
     fixture.controller.configurationChanged(
-        edited(
-            file -> file.replace("refuse-foreign-starts: true", "other-signer-exit-codes: 2")),
+        edited(file -> file.replace("refuse-foreign-starts: true", "other-signer-exit-codes: 2")),
         fixture.now);
     fixture.finishOperations();
     detectOtherSigner("former");
