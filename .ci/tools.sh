@@ -32,7 +32,8 @@ install_test_tools() {
 
 install_lab() {
   src/test/lab/install
-  install_missing busybox-static dbus debootstrap docker-compose docker.io fence-agents ipmitool kmod openipmi prometheus systemd
+  install_missing busybox-static dbus debootstrap docker-compose docker.io fence-agents ipmitool kmod libfaketime openipmi prometheus \
+    systemd
 }
 
 # Runs a script of the lab or of the packages. Such a script exits with 0 if it cannot run on this machine, which must fail a job.

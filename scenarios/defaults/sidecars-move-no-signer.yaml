@@ -25,19 +25,19 @@ steps:
       - fails: {resource: alerter, operation: start, on: a}
       - dies: alerter
       - time-passes: 20s
-    then: [{never: stop signer}, {stopped: alerter}]
+    then: [{never: stop signer}, {happens: start alerter on a}]
   - when:
       - fails: {resource: exporter, operation: start, on: a}
       - dies: exporter
       - time-passes: 20s
-    then: [{never: stop signer}, {stopped: exporter}]
+    then: [{never: stop signer}, {happens: start exporter on a}]
   - when:
       - fails: {resource: dashboard, operation: start, on: a}
       - dies: dashboard
       - time-passes: 20s
-    then: [{never: stop signer}, {stopped: dashboard}]
+    then: [{never: stop signer}, {happens: start dashboard on a}]
   - when:
       - fails: {resource: reporter, operation: start, on: a}
       - dies: reporter
       - time-passes: 20s
-    then: [{never: stop signer}, {stopped: reporter}]
+    then: [{never: stop signer}, {happens: start reporter on a}]

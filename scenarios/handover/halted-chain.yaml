@@ -50,7 +50,7 @@ steps:
       - time-passes: 20s
     then:
       - stopped: Peer
-  - step: the former machine may have lost blocks, and waits too, with the follower
+  - step: the former machine may have lost blocks, and waits too
     when:
       - comes-up: node1
       - time-passes: 2min
@@ -61,4 +61,4 @@ steps:
       - chain: resumes
       - time-passes: 20s
     then:
-      - {runs: Peer, on: node1}
+      - {runs: Peer, on: node2}

@@ -13,7 +13,8 @@ steps:
     when:
       - resource-options: {resource: peer, values: {x-drover-handover-margin: 5s}}
     then:
-      - happens: nothing
+      - never: stop peer
+      - never: stop citizen
   - step: a restart needs no block
     when:
       - dies: peer

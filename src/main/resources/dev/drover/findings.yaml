@@ -504,6 +504,19 @@ Handover:
     text: |-
       No start command of a signer's unit names its `x-drover-watermark-program`.
       Correct the unit on each node. If a script runs that program, name the script.
+  signer-with-restart-policy:
+    severity: [danger]
+    see: docs/validator.md
+    text: |-
+      A signer's Compose file has a restart policy, with which the engine can start a
+      second signer when a fenced machine boots. Remove the line on each node.
+  mount-depends-on-shell:
+    severity: [danger]
+    see: docs/services.md
+    text: |-
+      A mount of a Compose project uses `~`, `HOME` or `PWD`. Drover runs Compose
+      without them, so the service would not find its data. Write an absolute path,
+      or one that begins with `./`.
   handover-margin-invalid:
     severity: [broken]
     see: docs/validator.md

@@ -332,6 +332,18 @@ Nodes and fencing:
       None of a member's `reach` addresses answers. The member takes its own
       network for broken, and does not fence the other one. Repair the network, or
       correct `reach` in its site file.
+  signer-with-restart-policy:
+    see: docs/validator.md
+    text: |-
+      A signer's Compose file has a restart policy. Drover removes it from the
+      container, but each `compose up` brings it back for some seconds, and a loss of
+      power in that time starts a second signer at boot. Remove the line.
+  mount-depends-on-shell:
+    see: docs/services.md
+    text: |-
+      A mount of a Compose project uses `~`, `HOME` or `PWD`, so it can differ from
+      the one that you get in a shell. `status` names the path that Drover mounts.
+      Write that path into the file, and the service keeps its data.
   examination-failed:
     see: docs/monitoring.md
     text: |-

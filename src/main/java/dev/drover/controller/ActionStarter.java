@@ -161,10 +161,7 @@ final class ActionStarter {
     PlannedOperation withDigest = withDigest(operation, call);
     Optional<OperationAssignment> assignment =
         operationTracker.assignOperation(
-            action,
-            withDigest,
-            handovers.withRequiredBoot(operation, handovers.withKeyFile(operation, call)),
-            transition.token);
+            action, withDigest, handovers.withProtections(operation, call), transition.token);
     if (assignment.isPresent()) {
       String reason = transition.stopReasons.reasonFor(action);
       current.addEvent(EventLine.operationRequested(operation, reason, transition.token));

@@ -1,12 +1,14 @@
 package dev.drover.format;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -20,12 +22,34 @@ public final class ComposeFile {
   private static final List<String> DEPENDENCY_KEYS =
       List.of("depends_on", "ipc", "links", "network_mode", "pid", "volumes_from");
 
+  /** With any other pull policy, each {@code up} may get a new image. */
+  private static final Set<String> KEEPING_PULL_POLICIES =
+      Set.of("missing", "if_not_present", "never");
+
+  /**
+   * A file or directory of the machine that a project mounts.
+   *
+   * @param section the kind of its owner, such as {@code service}
+   * @param owner the service, volume, secret or config
+   * @param target where a service sees it; empty for the others
+   */
+  public record HostPath(String section, String owner, String target, String path) {
+    /** Whether another one is the same mount, whatever its path. */
+    public boolean isSameMount(HostPath other) {
+      return section.equals(other.section)
+          && owner.equals(other.owner)
+          && target.equals(other.target);
+    }
+  }
+
+  private final Map<?, ?> root;
   private final Map<?, ?> services;
   private final Map<?, ?> volumes;
 
-  private ComposeFile(Map<?, ?> services, @Nullable Object volumes) {
+  private ComposeFile(Map<?, ?> root, Map<?, ?> services) {
+    this.root = root;
     this.services = services;
-    this.volumes = volumes instanceof Map<?, ?> map ? map : Map.of();
+    this.volumes = mapOf(root.get("volumes"));
   }
 
   /** Reads a file; empty if it is none. The cause is dropped, because it may quote a secret. */
@@ -33,7 +57,7 @@ public final class ComposeFile {
     try {
       Object root = new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
       return root instanceof Map<?, ?> file && file.get("services") instanceof Map<?, ?> services
-          ? Optional.of(new ComposeFile(services, file.get("volumes")))
+          ? Optional.of(new ComposeFile(file, services))
           : Optional.empty();
     } catch (YAMLException invalid) {
       return Optional.empty();
@@ -79,12 +103,86 @@ public final class ComposeFile {
 
   /** A service that is not printed, because its profile is not enabled, may have a policy too. */
   public boolean mayHaveRestartPolicy(String service) {
-    if (!(services.get(service) instanceof Map<?, ?> settings)) {
-      return true;
+    return settingsOf(service).isEmpty() || findRestartPolicy(service).isPresent();
+  }
+
+  /** Describes each restart policy of the services that start with some named ones. */
+  public List<String> describeRestartPolicies(List<String> named) {
+    return startedWith(named).stream()
+        .sorted()
+        .flatMap(
+            service ->
+                findRestartPolicy(service).stream()
+                    .map(line -> "the service `%s` has `%s`".formatted(service, line)))
+        .toList();
+  }
+
+  /** Returns the setting that gives the containers of a service a restart policy. */
+  private Optional<String> findRestartPolicy(String service) {
+    Map<?, ?> settings = mapOf(services.get(service));
+    if (settings.get("restart") instanceof String policy && !List.of("", "no").contains(policy)) {
+      return Optional.of("restart: " + policy);
     }
-    return (settings.get("restart") instanceof String policy && !List.of("", "no").contains(policy))
-        || (settings.get("deploy") instanceof Map<?, ?> deploy
-            && deploy.containsKey("restart_policy"));
+    Map<?, ?> deploy = mapOf(settings.get("deploy"));
+    boolean isRestarted =
+        deploy.containsKey("restart_policy")
+            && !"none".equals(mapOf(deploy.get("restart_policy")).get("condition"));
+    return isRestarted ? Optional.of("deploy.restart_policy") : Optional.empty();
+  }
+
+  /** Whether {@code up} may replace a container of a service that it has just created. */
+  public boolean mayRecreate(String service) {
+    return mapOf(services.get(service)).get("pull_policy") instanceof String policy
+        && !KEEPING_PULL_POLICIES.contains(policy);
+  }
+
+  /** Whether a service is meant to have no container. */
+  public boolean hasNoReplicas(String service) {
+    Map<?, ?> settings = mapOf(services.get(service));
+    return Stream.of(settings.get("scale"), mapOf(settings.get("deploy")).get("replicas"))
+        .anyMatch(count -> String.valueOf(count).equals("0"));
+  }
+
+  /** Returns what the project mounts when some named services start. */
+  public List<HostPath> hostPaths(List<String> named) {
+    List<HostPath> paths = new ArrayList<>();
+    for (String service : new TreeSet<>(startedWith(named))) {
+      if (mapOf(services.get(service)).get("volumes") instanceof List<?> mounts) {
+        mounts.forEach(mount -> readMount(service, mount).ifPresent(paths::add));
+      }
+    }
+    volumes.forEach(
+        (name, volume) -> {
+          if (mapOf(mapOf(volume).get("driver_opts")).get("device") instanceof String device) {
+            paths.add(new HostPath("volume", String.valueOf(name), "", device));
+          }
+        });
+    for (String section : List.of("secret", "config")) {
+      mapOf(root.get(section + "s"))
+          .forEach(
+              (name, entry) -> {
+                if (mapOf(entry).get("file") instanceof String file) {
+                  paths.add(new HostPath(section, String.valueOf(name), "", file));
+                }
+              });
+    }
+    return paths;
+  }
+
+  private static Optional<HostPath> readMount(String service, @Nullable Object mount) {
+    if (mount instanceof Map<?, ?> fields) {
+      String target = String.valueOf(fields.get("target"));
+      return Optional.ofNullable(fields.get("source"))
+          .map(source -> new HostPath("service", service, target, source.toString()));
+    }
+    String[] parts = String.valueOf(mount).split(":", -1);
+    return parts.length > 1
+        ? Optional.of(new HostPath("service", service, parts[1], parts[0]))
+        : Optional.empty();
+  }
+
+  private static Map<?, ?> mapOf(@Nullable Object value) {
+    return value instanceof Map<?, ?> map ? map : Map.of();
   }
 
   /** The values have many forms, such as {@code db:alias}, {@code service:db} and a map. */

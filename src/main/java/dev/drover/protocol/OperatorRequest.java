@@ -681,10 +681,13 @@ public sealed interface OperatorRequest {
    * Ends the present waits that rules have concluded for a resource.
    *
    * @param isDoubleSigningAccepted whether the wait of a handover ends too
+   * @param node the only node for which a signer's wait may end; null for any
    */
   @Verb("skip-wait")
   record SkipWaits(
-      String resource, @StoredName("accept-double-signing") boolean isDoubleSigningAccepted)
+      String resource,
+      @StoredName("accept-double-signing") boolean isDoubleSigningAccepted,
+      @Nullable String node)
       implements OperatorRequest, Change {}
 
   /**

@@ -14,6 +14,7 @@ public final class SignerChecks {
           "signer-without-key-check",
           "signer-without-data-directory",
           "signer-without-watermark",
+          "signer-with-restart-policy",
           "watermark-not-in-unit");
 
   private SignerChecks() {}

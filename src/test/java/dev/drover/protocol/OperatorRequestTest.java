@@ -97,7 +97,7 @@ class OperatorRequestTest {
           entry("fence-node {node=a}", new OperatorRequest.FenceNode("a", false)),
           entry("fence-result {node=a}", new OperatorRequest.ShowFencingResult("a")),
           entry("log-salvage {}", new OperatorRequest.SalvageLog()),
-          entry("skip-wait {resource=web}", new SkipWaits("web", false)),
+          entry("skip-wait {resource=web}", new SkipWaits("web", false, null)),
           entry("fence-confirm {node=a}", new ConfirmPoweredOff("a", false, false)),
           entry("fence-confirm {lose=yes, node=a}", new ConfirmPoweredOff("a", true, false)),
           entry("fence-confirm {force=yes, node=a}", new ConfirmPoweredOff("a", false, true)),

@@ -13,6 +13,8 @@ import dev.drover.model.fact.MissingAgent;
 import dev.drover.model.fact.MissingSecretFile;
 import dev.drover.model.fact.ParameterMistake;
 import dev.drover.model.fact.ReportedUnit;
+import dev.drover.model.fact.ShellDependentMount;
+import dev.drover.model.fact.SignerRestartPolicy;
 import dev.drover.model.fact.SiteNodeTimeout;
 import dev.drover.model.fact.StartedByOtherUnit;
 import dev.drover.model.fact.StartsAtBoot;
@@ -907,6 +909,16 @@ class BuiltInChecksTest {
           reports("parameter-missing", "off-a", ClassicMistakes.requiring("integer"))
               .fixed()
               .butNot(new ParameterMistake("off-a", "nic", false, "")),
+          reports(
+                  "signer-with-restart-policy",
+                  "web",
+                  new SignerRestartPolicy("web", "b", "the service `node` has `restart: always`"))
+              .butNot(),
+          reports(
+                  "mount-depends-on-shell",
+                  "web",
+                  new ShellDependentMount("web", "b", "the service `db` mounts /data at /data"))
+              .butNot(),
           reports("secret-file-missing", "off-a", new MissingSecretFile("off-a", "b", "password"))
               .butNot(),
           reports(

@@ -5,11 +5,13 @@ import dev.drover.analysis.observation.ClusterObservation.OtherNode;
 import dev.drover.analysis.signer.DatabaseProblems;
 import dev.drover.analysis.signer.HandoverProblems;
 import dev.drover.analysis.signer.KeyProblems;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.Remedy;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.Instability;
+import dev.drover.verification.SignerChecks;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +56,7 @@ public final class ClusterProblemFinder {
             progress.stream().map(InstanceProgress::toProblem).toList(),
             new HoldProblems(observation).find(),
             new ProtectionProblems(observation).find(),
-            observation.decision().assessment().examinations().problems(),
+            findOfExaminations(observation),
             Instability.findAll(observation.state().status(), observation.now()).stream()
                 .map(ClusterProblemFinder::toProblem)
                 .toList(),
@@ -63,6 +65,13 @@ public final class ClusterProblemFinder {
         .flatMap(problem -> withoutRejectedConfirmation(problem, ofLeadership).stream())
         .map(problem -> withoutReplacedRemedy(problem, progress))
         .sorted(Comparator.comparing(ClusterProblem::severity))
+        .toList();
+  }
+
+  private static List<ClusterProblem> findOfExaminations(ClusterObservation observation) {
+    Configuration configuration = observation.state().configuration();
+    return observation.decision().assessment().examinations().problems().stream()
+        .filter(each -> !SignerChecks.isSuppressed(each, configuration, observation.now()))
         .toList();
   }
 

@@ -72,7 +72,7 @@ public final class SingleNodeServices {
   }
 
   /**
-   * Podman before 5.1 cannot remove a restart policy, an init script has no guard, and the guard of
+   * Podman before 5.4 cannot remove a restart policy, an init script has no guard, and the guard of
    * an umbrella does not keep its members from starting.
    */
   private static boolean isPrevented(

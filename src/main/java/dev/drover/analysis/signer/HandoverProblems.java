@@ -124,7 +124,7 @@ public final class HandoverProblems extends ProblemSearch {
     }
     return wait.rebootedSigner() == null
         ? ""
-        : ". %s signed last, but may have lost its newest blocks in a reboot"
+        : ". %s signed last, but may have lost its newest blocks in a reboot, or its votes on a full disk"
             .formatted(wait.rebootedSigner());
   }
 

@@ -7,6 +7,7 @@ import dev.drover.format.InputException;
 import dev.drover.protocol.OperatorRequest.SkipWaits;
 import java.io.IOException;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,6 +33,13 @@ public final class SkipWaitCommand implements Callable<Integer> {
           "Also end a signer's wait for a new block. It may then sign again what it has signed on another node, which can cost its stake.")
   private boolean isDoubleSigningAccepted;
 
+  @Option(
+      names = "--node",
+      paramLabel = "NODE",
+      description =
+          "Change nothing unless the signer waits on this node. An overdue wait can move to another one.")
+  private @Nullable String node;
+
   @Spec private CommandSpec spec;
 
   @Override
@@ -39,7 +47,7 @@ public final class SkipWaitCommand implements Callable<Integer> {
     try (ClusterStore store = site.createClient().openStore(false)) {
       spec.commandLine()
           .getOut()
-          .println(store.send(new SkipWaits(resource, isDoubleSigningAccepted)));
+          .println(store.send(new SkipWaits(resource, isDoubleSigningAccepted, node)));
     }
     return ExitCode.OK.number();
   }

@@ -8,7 +8,9 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.signer.ClockReadings;
+import dev.drover.model.signer.DataDirectory;
 import dev.drover.model.signer.FollowerTrial;
+import dev.drover.model.signer.FullDisk;
 import dev.drover.model.signer.HandoverWait;
 import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.signer.SignerRecord;
@@ -188,8 +190,23 @@ public final class HandoverEnforcer {
         : enters(SignerConfig.roleOf(conflict.resource(), configuration), operation.entry().task());
   }
 
+  /** Returns a call with what its node needs to protect a signer. */
+  public PlannedAgentCall withProtections(PlannedOperation operation, PlannedAgentCall call) {
+    return withRequiredBoot(operation, withKeyFile(operation, withDataDirectory(operation, call)));
+  }
+
+  /** Lets a node say in its result that the signer's disk is full. */
+  private PlannedAgentCall withDataDirectory(PlannedOperation operation, PlannedAgentCall call) {
+    return signers.stream()
+        .filter(signer -> signer.resource().equals(primitiveOf(operation)))
+        .flatMap(signer -> DataDirectory.of(signer, configuration).stream())
+        .findFirst()
+        .map(directory -> call.withMeta(directory.toVariables()))
+        .orElse(call);
+  }
+
   /** Keeps a signer from signing on a machine that has rebooted, but has not reported that yet. */
-  public PlannedAgentCall withRequiredBoot(PlannedOperation operation, PlannedAgentCall call) {
+  private PlannedAgentCall withRequiredBoot(PlannedOperation operation, PlannedAgentCall call) {
     if (findActivatedSigner(operation) == null) {
       return call;
     }
@@ -203,7 +220,7 @@ public final class HandoverEnforcer {
   }
 
   /** Returns a call with what its node needs to check the key file before a follower starts. */
-  public PlannedAgentCall withKeyFile(PlannedOperation operation, PlannedAgentCall call) {
+  private PlannedAgentCall withKeyFile(PlannedOperation operation, PlannedAgentCall call) {
     return signers.stream()
         .filter(
             signer ->
@@ -255,12 +272,27 @@ public final class HandoverEnforcer {
             // If the probe has found the signer, its claim shows that.
             record = record.withPresence(node, null);
           }
-          return updated(record, signer, now);
+          record = updated(record, signer, now);
+          return signer.resource().equals(primitive) && FullDisk.isReportedBy(result)
+              ? withFullDisk(record, signer, node, now)
+              : record;
         },
         now);
     followedBy(operation)
         .filter(signer -> !mayFollow(signer, node))
         .forEach(signer -> removeReport(signer, node));
+  }
+
+  /** Like a reboot, a full disk leaves votes that the client does not recall. */
+  private SignerRecord withFullDisk(
+      SignerRecord record, SignerConfig signer, String node, Instant now) {
+    if (record.hasSignedLast(node)) {
+      current.addEvent(
+          EventLine.problem(
+              "%s on %s: may have voted without a record, because its data directory is full"
+                  .formatted(signer.resource(), node)));
+    }
+    return SignerRecords.withReboot(record, node, clocks.apply(now));
   }
 
   private boolean mayFollow(SignerConfig signer, String name) {

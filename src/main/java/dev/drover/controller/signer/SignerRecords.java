@@ -146,7 +146,7 @@ public final class SignerRecords {
     return record;
   }
 
-  private static SignerRecord withReboot(SignerRecord record, String node, ClockReadings clocks) {
+  static SignerRecord withReboot(SignerRecord record, String node, ClockReadings clocks) {
     if (!record.mayHaveSigned(node)) {
       return record;
     }

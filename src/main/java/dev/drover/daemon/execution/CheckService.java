@@ -15,6 +15,7 @@ import dev.drover.executor.check.StartupTimes;
 import dev.drover.executor.process.TaskTimer;
 import dev.drover.executor.signer.DatabaseInspector;
 import dev.drover.executor.signer.DatabaseWatch;
+import dev.drover.executor.signer.FullDiskReporter;
 import dev.drover.executor.signer.KeyFileCheck;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
@@ -84,7 +85,7 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
     Optional<ValidatorKey> key = ValidatorKey.ofStart(call.metaAttributes());
     return call.task() == Task.START && key.isPresent()
         ? startFollower(call, new KeyFileCheck(key.get()), whenEnded)
-        : run(call, whenEnded);
+        : new FullDiskReporter(this::run, databases).start(call, whenEnded);
   }
 
   private RunningCall startFollower(

@@ -14,6 +14,7 @@ import dev.drover.protocol.OperatorRequest.SkipWaits;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,6 +46,11 @@ public final class SkipWaitHandler {
     List<Wait> waits = all.waits().stream().filter(wait -> isNamed.test(wait.resource())).toList();
     List<HandoverWait> handovers =
         all.handovers().stream().filter(wait -> isNamed.test(wait.resource())).toList();
+    Optional<String> elsewhere =
+        handovers.stream()
+            .map(HandoverWait::node)
+            .filter(node -> command.node() != null && !node.equals(command.node()))
+            .findFirst();
     if (waits.isEmpty() && handovers.isEmpty()) {
       request.respondOk(resource + " has no wait to skip");
     } else if (!command.isDoubleSigningAccepted() && waits.isEmpty()) {
@@ -55,6 +61,10 @@ public final class SkipWaitHandler {
       request.reject(
           "nothing was changed: %s may still sign on another node%nhint: wait until it is stopped there, or that node is fenced; see `drover status`"
               .formatted(resource));
+    } else if (elsewhere.isPresent()) {
+      request.reject(
+          "nothing was changed: %s waits on %s, not on %s%nhint: `drover resource move %s %s` takes the wait there"
+              .formatted(resource, elsewhere.get(), command.node(), resource, command.node()));
     } else {
       skip(resource, waits, handovers, request);
     }
@@ -94,15 +104,15 @@ public final class SkipWaitHandler {
         .formatted(
             wait.resource(),
             wait.node(),
-            wait.followsReboot() ? "before the reboot" : "on another node");
+            wait.followsReboot() ? "before the reboot or the full disk" : "on another node");
   }
 
   private static String warnOf(HandoverWait wait) {
     if (wait.followsReboot()) {
-      return "%s. %s may have lost its newest blocks in a reboot. It would then sign their heights again, even with its record of signatures, and the network may take its stake.%nhint: if the chain cannot advance without this validator, and you accept that risk, add `--accept-double-signing`; see docs/validator.md"
+      return "%s. %s may have lost its newest blocks in a reboot, or its votes on a full disk. It would then sign their heights again, even with its record of signatures, and the network may take its stake.%nhint: if the chain cannot advance without this validator, and you accept that risk, add `--accept-double-signing`; see docs/validator.md"
           .formatted(wait.describe(), wait.node());
     }
-    return "%s. Without that block it may sign again what it has signed on another node, and the network may take its stake.%nhint: if the key has never signed, or you have copied its record of signatures to %s, add `--accept-double-signing`; see docs/validator.md"
-        .formatted(wait.describe(), wait.node());
+    return "%s. Without that block it may sign again what it has signed on another node, and the network may take its stake.%nhint: if the key has never signed, or you have copied its record of signatures to %s, add `--accept-double-signing --node %s`; see docs/validator.md"
+        .formatted(wait.describe(), wait.node(), wait.node());
   }
 }

@@ -183,6 +183,11 @@ public final class ComposeAgent implements ResourceAgent {
     return query(call, List.of(), ProjectQueries::findLaunches);
   }
 
+  /** See {@link ServiceQueries#findRestartPolicies}. */
+  public CompletableFuture<Optional<List<String>>> findRestartPolicies(AgentCall call) {
+    return query(call, Optional.empty(), ProjectQueries::findRestartPolicies);
+  }
+
   /** Runs commands that only read, and gives a default if one of them fails. */
   private <T> CompletableFuture<T> query(
       AgentCall call, T ifUnknown, BiConsumer<ComposeOperation, Consumer<T>> commands) {

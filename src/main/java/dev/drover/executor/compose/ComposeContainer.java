@@ -136,10 +136,7 @@ record ComposeContainer(
     String[] fields = line.split("\\|", FIELDS);
     String name = fields[0].replaceFirst("^/", "");
     String service = fields[5];
-    // podman-compose marks one-off containers only by their name.
-    boolean isOneOff =
-        fields[4].equalsIgnoreCase("true")
-            || name.replaceFirst("\\d+$", "").equals(project.name() + "_" + service + "_tmp");
+    boolean isOneOff = Container.isOneOff(fields[4], name, project.name(), service);
     Matcher end = STATE_AND_EXIT_CODE.matcher(fields[1]);
     boolean hasExitCode = end.matches();
     String state = hasExitCode ? end.group(1) : fields[1];

@@ -18,15 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /** Finds out whether this machine has a valid Compose project, without starting a container. */
 public final class ComposeExaminer {
   /** Compose is slow to start, so it reads an unchanged, valid project only this often. */
-  private static final Duration VALIDITY = Duration.ofMinutes(30);
-
-  private static final List<String> DEFAULT_FILES =
-      List.of("compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml");
+  static final Duration VALIDITY = Duration.ofMinutes(30);
 
   private record Validation(List<Long> modificationTimes, Instant expiry) {}
 
@@ -62,7 +58,7 @@ public final class ComposeExaminer {
     }
     Instant now = monotonicClock.instant();
     validated.values().removeIf(each -> each.expiry.isBefore(now));
-    List<Long> times = modificationTimesOf(project);
+    List<Long> times = new ProjectFiles(project).modificationTimes(folders);
     Validation last = validated.get(project);
     if (!isRequested && last != null && last.modificationTimes.equals(times)) {
       return Optional.empty();
@@ -76,7 +72,7 @@ public final class ComposeExaminer {
       return Optional.empty();
     }
 
-    List<Path> files = filesOf(project);
+    List<Path> files = new ProjectFiles(project).main();
     // A directory without any of them may be the mount point of a disk.
     List<MissingFile> missing =
         files.stream().allMatch(Files::notExists)
@@ -99,21 +95,5 @@ public final class ComposeExaminer {
               errors -> operation.finish(failure.withOutput("", errors)));
         },
         operation::finishAsNotInstalled);
-  }
-
-  private static List<Path> filesOf(ComposeProject project) {
-    Path path = project.requiredPath();
-    return project.file() == null
-        ? DEFAULT_FILES.stream().map(path::resolve).toList()
-        : List.of(path);
-  }
-
-  /** The time of a directory changes when a file or program in it is added or removed. */
-  private List<Long> modificationTimesOf(ComposeProject project) {
-    Stream<Path> own =
-        filesOf(project).stream()
-            .flatMap(
-                file -> Stream.of(file, file.resolveSibling(".env"), file.resolveSibling(".")));
-    return Stream.concat(own, folders.stream()).map(path -> path.toFile().lastModified()).toList();
   }
 }

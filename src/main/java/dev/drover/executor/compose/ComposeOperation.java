@@ -6,10 +6,12 @@ import dev.drover.executor.ResourceAgent.RunningCall;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.model.status.OcfExitCode;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -83,6 +85,15 @@ final class ComposeOperation implements RunningCall {
     if (cancelled) {
       cancel();
     }
+  }
+
+  /**
+   * Runs a command. The result stays incomplete if a timeout or cancellation ends the operation.
+   */
+  CompletableFuture<String> run(List<String> command) {
+    CompletableFuture<String> output = new CompletableFuture<>();
+    run(command, output::complete, reason -> output.completeExceptionally(new IOException(reason)));
+    return output;
   }
 
   /** Runs a command whose effect is checked afterwards, so that its exit code does not matter. */

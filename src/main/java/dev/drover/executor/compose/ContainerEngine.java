@@ -3,12 +3,14 @@ package dev.drover.executor.compose;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -43,10 +45,22 @@ final class ContainerEngine {
     command.add(program.toString());
     command.addAll(arguments);
     String path = folders.stream().map(Path::toString).collect(Collectors.joining(":"));
-    // Colours and progress bars would end up in the output that is parsed.
+    // Colours and progress bars would end up in the output that is parsed. A value for HOME or PWD
+    // would move the mounts of projects that run without one.
     Map<String, String> environment =
         Map.of("PATH", path, "NO_COLOR", "1", "COMPOSE_PROGRESS", "plain");
     return programRunner.start(new Program(command, environment, "", timeout), whenEnded);
+  }
+
+  /** Runs a command, and returns its output; fails unless it exits with 0. */
+  CompletableFuture<String> outputOf(List<String> command, Duration timeout) {
+    CompletableFuture<ProgramResult> ended = new CompletableFuture<>();
+    run(Path.of(command.get(0)), command.subList(1, command.size()), timeout, ended::complete);
+    return ended.thenCompose(
+        result ->
+            result.endKind() == ProgramResult.EndKind.EXITED && result.exitCode() == 0
+                ? CompletableFuture.completedFuture(result.output())
+                : CompletableFuture.failedFuture(new IOException(command.get(0) + " has failed")));
   }
 
   /** Lists the searched directories for an error message. */

@@ -47,7 +47,31 @@ final class ProjectHealth {
   /** Finishes an operation with success, or with each service and container that has a problem. */
   static void report(
       List<String> services, List<ComposeContainer> containers, ComposeOperation operation) {
-    List<String> problems = findProblems(services, containers);
+    List<String> empty =
+        services.stream()
+            .filter(each -> containersOf(List.of(each), containers).isEmpty())
+            .toList();
+    List<String> unhealthy = findUnhealthy(services, containers);
+    if (empty.isEmpty()) {
+      finish(empty, unhealthy, operation);
+      return;
+    }
+    ProjectQueries.readFile(
+        operation,
+        file -> {
+          List<String> missing =
+              empty.stream()
+                  .filter(service -> file.filter(read -> read.hasNoReplicas(service)).isEmpty())
+                  .toList();
+          finish(missing, unhealthy, operation);
+        });
+  }
+
+  private static void finish(
+      List<String> missingServices, List<String> unhealthy, ComposeOperation operation) {
+    List<String> problems = new ArrayList<>();
+    missingServices.forEach(each -> problems.add("service `%s` has no container".formatted(each)));
+    problems.addAll(unhealthy);
     if (problems.isEmpty()) {
       operation.finish(OcfExitCode.OK);
     } else {
@@ -63,17 +87,11 @@ final class ProjectHealth {
         .collect(Collectors.joining(", "));
   }
 
-  static List<String> findProblems(List<String> services, List<ComposeContainer> containers) {
-    List<String> problems = new ArrayList<>();
-    for (String service : services) {
-      if (containersOf(List.of(service), containers).isEmpty()) {
-        problems.add("service `%s` has no container".formatted(service));
-      }
-    }
-    containersOf(services, containers).stream()
+  /** Describes the containers of some services that are not healthy. */
+  static List<String> findUnhealthy(List<String> services, List<ComposeContainer> containers) {
+    return containersOf(services, containers).stream()
         .filter(container -> !container.isHealthy())
         .map(ComposeContainer::describe)
-        .forEach(problems::add);
-    return problems;
+        .toList();
   }
 }

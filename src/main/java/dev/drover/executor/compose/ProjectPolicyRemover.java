@@ -3,13 +3,12 @@ package dev.drover.executor.compose;
 import static dev.drover.executor.compose.ComposeOperation.concat;
 
 import dev.drover.executor.container.Container;
+import dev.drover.executor.container.PolicyRemoval;
 import dev.drover.executor.process.ProgramRunner;
-import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Removes the restart policies from the containers of Compose projects, whether they run or not.
@@ -44,10 +43,14 @@ public final class ProjectPolicyRemover {
       return Optional.empty();
     }
     String name = project.substring(project.indexOf(':') + 1);
-    List<String> restarted = findRestarted(program, name);
-    if (restarted.isEmpty()
-        || run(program, concat(List.of("update", "--restart=no"), restarted)).isPresent()
-        || isPodman) {
+    String label = "label=" + ComposeContainer.PROJECT_LABEL + "=" + name;
+    List<String> restarted = findRestarted(program, List.of("--filter", label));
+    boolean areRemoved =
+        new PolicyRemoval(engine::outputOf, List.of(program.toString()), TIMEOUT)
+            .remove(restarted)
+            .handle((done, failure) -> failure == null)
+            .join();
+    if (areRemoved || isPodman) {
       return Optional.empty();
     }
     return Optional.of(
@@ -55,9 +58,17 @@ public final class ProjectPolicyRemover {
             .formatted(name, restarted.get(0), RestartedProjectFinder.disableCommand(project)));
   }
 
-  private List<String> findRestarted(Path program, String name) {
-    String filter = "label=" + ComposeContainer.PROJECT_LABEL + "=" + name;
-    return run(program, List.of("ps", "--all", "--quiet", "--filter", filter))
+  /**
+   * Returns the names of all containers of an engine that have a restart policy, and blocks
+   * meanwhile.
+   */
+  public List<String> findAllRestarted(String runtime) {
+    Path program = engine.findProgram(runtime);
+    return program == null ? List.of() : findRestarted(program, List.of());
+  }
+
+  private List<String> findRestarted(Path program, List<String> filter) {
+    return run(program, concat(List.of("ps", "--all", "--quiet"), filter))
         .filter(ids -> !ids.isEmpty())
         .flatMap(ids -> run(program, concat(List.of("inspect", "--format", FORMAT), ids)))
         .orElse(List.of())
@@ -70,11 +81,10 @@ public final class ProjectPolicyRemover {
 
   /** Returns the lines that a command prints; empty if it fails. */
   private Optional<List<String>> run(Path program, List<String> arguments) {
-    CompletableFuture<ProgramResult> ended = new CompletableFuture<>();
-    engine.run(program, arguments, TIMEOUT, ended::complete);
-    return Optional.of(ended.join())
-        .filter(
-            result -> result.endKind() == ProgramResult.EndKind.EXITED && result.exitCode() == 0)
-        .map(result -> result.output().lines().filter(line -> !line.isBlank()).toList());
+    return engine
+        .outputOf(concat(List.of(program.toString()), arguments), TIMEOUT)
+        .thenApply(output -> Optional.of(output.lines().filter(line -> !line.isBlank()).toList()))
+        .exceptionally(failure -> Optional.empty())
+        .join();
   }
 }

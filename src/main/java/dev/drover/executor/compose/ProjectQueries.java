@@ -5,9 +5,10 @@ import dev.drover.executor.container.ProgramLaunch;
 import dev.drover.format.ComposeFile;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Asks the engine and Compose what a project runs. A command that fails ends the operation. */
+/** Asks the engine and Compose what a project runs. */
 final class ProjectQueries {
   private ProjectQueries() {}
 
@@ -36,22 +37,45 @@ final class ProjectQueries {
 
   static void findLaunches(ComposeOperation operation, Consumer<List<ProgramLaunch>> answer) {
     ComposeProject project = operation.project();
+    Path folder = project.file() == null ? project.folder() : null;
+    readFile(
+        operation,
+        found ->
+            answer.accept(
+                found
+                    .map(file -> new ComposeLaunches(file, folder).of(project.services()))
+                    .orElse(List.of())));
+  }
+
+  static void findRestartPolicies(
+      ComposeOperation operation, Consumer<Optional<List<String>>> answer) {
+    List<String> services = operation.project().services();
+    readFile(
+        operation,
+        found -> answer.accept(found.map(file -> file.describeRestartPolicies(services))));
+  }
+
+  /** Answers with the project as Compose reads it; empty if it cannot. */
+  static void readFile(ComposeOperation operation, Consumer<Optional<ComposeFile>> answer) {
+    readFile(operation, List.of(), answer);
+  }
+
+  /** Does the same with some words before the command of Compose. */
+  static void readFile(
+      ComposeOperation operation, List<String> wrapper, Consumer<Optional<ComposeFile>> answer) {
+    ComposeProject project = operation.project();
+    Consumer<String> whenUnknown = reason -> answer.accept(Optional.empty());
     if (!project.isInstalled()) {
-      answer.accept(List.of());
+      answer.accept(Optional.empty());
       return;
     }
-    Path folder = project.file() == null ? project.folder() : null;
     ComposeProgram.find(
         operation,
         compose ->
             operation.run(
-                compose.command(project, "config"),
-                text ->
-                    answer.accept(
-                        ComposeFile.parse(text)
-                            .map(file -> new ComposeLaunches(file, folder).of(project.services()))
-                            .orElse(List.of())),
-                operation::fail),
-        operation::fail);
+                ComposeOperation.concat(wrapper, compose.command(project, "config")),
+                text -> answer.accept(ComposeFile.parse(text)),
+                whenUnknown),
+        whenUnknown);
   }
 }

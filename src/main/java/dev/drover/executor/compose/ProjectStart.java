@@ -3,18 +3,21 @@ package dev.drover.executor.compose;
 import static dev.drover.executor.compose.ComposeOperation.concat;
 
 import dev.drover.executor.compose.ComposeProgram.Kind;
+import dev.drover.executor.container.PolicyRemoval;
 import dev.drover.model.status.OcfExitCode;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts a project after disabling the restart policies of its containers.
  *
  * <p>With a restart policy, the engine would start the containers after this machine was fenced,
  * although the project may then run on another node. So this class creates the containers, disables
- * their restart policies, and then starts them. If a step fails, no container is started.
+ * their restart policies, and then starts them. The start fails if one has a policy all the same.
  */
 final class ProjectStart {
   private static final Executor AFTER_POLL_INTERVAL =
@@ -47,34 +50,72 @@ final class ProjectStart {
           "`%s` created no container".formatted(String.join(" ", upCommand("up", "--no-start"))));
       return;
     }
-    List<ComposeContainer> restarted =
-        containers.stream().filter(ComposeContainer::hasRestartPolicy).toList();
-    if (restarted.isEmpty()) {
-      startContainers();
-      return;
-    }
-    operation.run(
-        concat(
-            operation.engineCommand("update", "--restart=no"), ComposeContainer.namesOf(restarted)),
-        output -> startContainers(),
-        reason ->
-            operation.fail(
-                reason
-                    + ": the engine would restart the containers even after this machine was fenced; set `restart: \"no\"` for the services"));
+    removePolicies(containers, this::startContainers);
   }
 
+  private void removePolicies(List<ComposeContainer> containers, Runnable next) {
+    PolicyRemoval removal =
+        new PolicyRemoval(
+            (command, timeout) -> operation.run(command),
+            operation.engineCommand(),
+            operation.remaining());
+    var unused =
+        removal
+            .remove(namesWithPolicy(containers))
+            .whenComplete(
+                (done, failure) -> {
+                  if (failure == null) {
+                    next.run();
+                  } else {
+                    failForPolicy(
+                        Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
+                  }
+                });
+  }
+
+  private static List<String> namesWithPolicy(List<ComposeContainer> containers) {
+    return ComposeContainer.namesOf(
+        containers.stream().filter(ComposeContainer::hasRestartPolicy).toList());
+  }
+
+  private void failForPolicy(@Nullable String reason) {
+    operation.fail(
+        reason
+            + ": the engine would restart the containers even after this machine was fenced; set `restart: \"no\"` for the services");
+  }
+
+  /** Compose would replace a container whose image it builds or pulls at each call. */
   private void startContainers() {
     if (compose.kind() == Kind.VERSION_2) {
       operation.run(
-          upCommand("up", "--detach", "--wait"),
-          output -> operation.finish(OcfExitCode.OK),
+          upCommand("up", "--detach", "--no-recreate", "--wait"),
+          output -> confirmNoPolicy(() -> operation.finish(OcfExitCode.OK)),
           operation::fail);
     } else {
       operation.run(
-          upCommand("up", "--detach"),
-          output -> ProjectHealth.findServices(operation, this::awaitHealth),
+          upCommand("up", "--detach", "--no-recreate"),
+          output -> confirmNoPolicy(() -> ProjectHealth.findServices(operation, this::awaitHealth)),
           operation::fail);
     }
+  }
+
+  private void confirmNoPolicy(Runnable next) {
+    ComposeContainer.list(
+        operation,
+        containers -> {
+          List<String> names = namesWithPolicy(containers);
+          if (names.isEmpty()) {
+            next.run();
+          } else {
+            removePolicies(
+                containers,
+                () ->
+                    failForPolicy(
+                        "container `%s` has started with a restart policy"
+                            .formatted(names.get(0))));
+          }
+        },
+        operation::fail);
   }
 
   /**
@@ -90,7 +131,7 @@ final class ProjectStart {
                   .anyMatch(container -> container.health().equals("starting"));
           if (isStarting
               && compose.kind() == Kind.VERSION_1
-              && ProjectHealth.findProblems(services, containers).isEmpty()) {
+              && ProjectHealth.findUnhealthy(services, containers).isEmpty()) {
             AFTER_POLL_INTERVAL.execute(() -> awaitHealth(services));
           } else {
             ProjectHealth.report(services, containers, operation);

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
  * Finds the Compose projects with containers that their engine starts when its machine boots.
  *
  * <p>These are containers that an operator created without Drover, which removes their restart
- * policy. Docker starts those with the policy {@code always} if they have ever run, and those with
- * {@code unless-stopped} if they ran until the machine went down. Podman also starts those with
- * {@code always} that have never run.
+ * policy. Docker starts those with the policy {@code always} if they have ever run, those with
+ * {@code unless-stopped} if they ran until the machine went down, and those with {@code on-failure}
+ * also if they have failed. Podman starts those with {@code always} even if they have never run.
  */
 public final class RestartedProjectFinder {
   private static final int MAX_CONTAINERS = 500;
@@ -67,7 +67,7 @@ public final class RestartedProjectFinder {
   /** Returns the command that keeps an engine from starting a project when its machine boots. */
   public static String disableCommand(String project) {
     if (isOfPodman(project)) {
-      // Podman before 5.1 cannot change the restart policy of a container.
+      // Podman before 5.4 cannot change only the restart policy of a container.
       return "systemctl disable " + PODMAN_UNIT;
     }
     return "docker update --restart=no $(docker ps --all --quiet --filter label=%s=%s)"
@@ -137,7 +137,7 @@ public final class RestartedProjectFinder {
             List.of(
                 "inspect",
                 "--format",
-                "{{.HostConfig.RestartPolicy.Name}} {{.State.Status}} {{index .Config.Labels \"%s\"}}"
+                "{{.HostConfig.RestartPolicy.Name}} {{.State.Status}} {{.State.ExitCode}} {{index .Config.Labels \"%s\"}}"
                     .formatted(ComposeContainer.PROJECT_LABEL)));
     command.addAll(containers);
     engine.run(
@@ -160,17 +160,21 @@ public final class RestartedProjectFinder {
     Set<String> restarted = new TreeSet<>();
     output
         .lines()
-        .map(line -> line.split(" ", 3))
-        .filter(words -> words.length == 3 && isRestarted(words[0], words[1], isOfPodman(prefix)))
-        .forEach(words -> restarted.add(prefix + words[2]));
+        .map(line -> line.split(" ", 4))
+        .filter(words -> words.length == 4)
+        .filter(words -> isRestarted(words[0], words[1], words[2], isOfPodman(prefix)))
+        .forEach(words -> restarted.add(prefix + words[3]));
     restarted.retainAll(projects);
     return restarted;
   }
 
-  private static boolean isRestarted(String policy, String state, boolean isPodman) {
+  private static boolean isRestarted(
+      String policy, String state, String exitCode, boolean isPodman) {
+    boolean isActive = !Set.of("created", "exited", "dead").contains(state);
     return switch (policy) {
       case "always" -> isPodman || !state.equals("created");
-      case "unless-stopped" -> !Set.of("created", "exited", "dead").contains(state);
+      case "unless-stopped" -> isActive;
+      case "on-failure" -> !isPodman && (isActive || !exitCode.equals("0"));
       default -> false;
     };
   }

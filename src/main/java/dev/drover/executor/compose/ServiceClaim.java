@@ -1,5 +1,6 @@
 package dev.drover.executor.compose;
 
+import dev.drover.executor.container.Container;
 import dev.drover.model.status.InstanceName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  * a claim, a stop removes only its own services. Without a readable claim the whole project stops,
  * so an I/O error never leaves a container running.
  */
-final class ServiceClaim {
+public final class ServiceClaim {
   private final List<String> services;
   private final Path projectFolder;
   private final Path file;
@@ -30,16 +31,28 @@ final class ServiceClaim {
    */
   ServiceClaim(Path stateFolder, ComposeProject project, String resource) {
     services = project.services();
-    projectFolder = stateFolder.resolve("compose-" + project.runtime() + "-" + project.name());
+    projectFolder = folderOf(stateFolder, project.runtime(), project.name());
     file =
         projectFolder.resolve(
             URLEncoder.encode(InstanceName.primitiveOf(resource), StandardCharsets.UTF_8));
   }
 
-  /** Records the claim if the resource runs only some services. */
+  private static Path folderOf(Path stateFolder, String runtime, String project) {
+    return stateFolder.resolve("compose-" + runtime + "-" + project);
+  }
+
+  /** Checks whether a resource on this machine runs the service of a container as a project. */
+  public static boolean covers(Path stateFolder, Container container) {
+    return Stream.of("docker", "podman")
+        .flatMap(runtime -> list(folderOf(stateFolder, runtime, container.project())).stream())
+        .map(ServiceClaim::read)
+        .anyMatch(claimed -> claimed.isEmpty() || claimed.contains(container.service()));
+  }
+
+  /** Records the claim. It names no service if the resource runs all. */
   void record() {
     try {
-      if (!services.isEmpty() && read(file).isEmpty()) {
+      if (Files.notExists(file) || (!services.isEmpty() && read(file).isEmpty())) {
         Files.createDirectories(projectFolder);
         Files.write(file, services);
       }
@@ -75,11 +88,15 @@ final class ServiceClaim {
   }
 
   private List<String> servicesOfOtherResources() {
-    try (Stream<Path> claims = Files.list(projectFolder)) {
-      return claims
-          .filter(claim -> !claim.equals(file))
-          .flatMap(claim -> read(claim).stream())
-          .toList();
+    return list(projectFolder).stream()
+        .filter(claim -> !claim.equals(file))
+        .flatMap(claim -> read(claim).stream())
+        .toList();
+  }
+
+  private static List<Path> list(Path folder) {
+    try (Stream<Path> claims = Files.list(folder)) {
+      return claims.toList();
     } catch (IOException | UncheckedIOException e) {
       return List.of();
     }

@@ -12,7 +12,8 @@ import java.util.Set;
  * @param state {@code running}, {@code exited}, {@code restarting}, {@code created}, …
  * @param finished when it last ended; long ago if it never has
  * @param isOneOff whether {@code compose run} has created it
- * @param service the service of a Compose project to which it belongs
+ * @param project the Compose project to which it belongs; otherwise empty
+ * @param service the service of that project
  */
 public record Container(
     String id,
@@ -24,6 +25,7 @@ public record Container(
     Instant finished,
     String restartPolicy,
     boolean isOneOff,
+    String project,
     String service) {
   private static final String RESTART_POLICY = "{{.HostConfig.RestartPolicy.Name}}";
 
@@ -39,12 +41,13 @@ public record Container(
           "{{json .State.FinishedAt}}",
           RESTART_POLICY,
           "{{index .Config.Labels \"com.docker.compose.oneoff\"}}",
+          "{{index .Config.Labels \"com.docker.compose.project\"}}",
           "{{index .Config.Labels \"com.docker.compose.service\"}}");
 
   /** A stop needs no restart policy, so it must not fail with an engine that reports none. */
   static final String FORMAT_WITHOUT_POLICY = FORMAT.replace(RESTART_POLICY, "");
 
-  private static final int FIELDS = 10;
+  private static final int FIELDS = 11;
 
   /** The states of docker and podman in which a container has no process. */
   private static final Set<String> INACTIVE_STATES =
@@ -74,8 +77,19 @@ public record Container(
     return !policy.isEmpty() && !policy.equals("no");
   }
 
-  boolean hasRestartPolicy() {
+  public boolean hasRestartPolicy() {
     return isRestartedBy(restartPolicy);
+  }
+
+  /** Checks whether {@code compose run} has created a container. podman-compose sets no label. */
+  public static boolean isOneOff(String label, String name, String project, String service) {
+    return label.equalsIgnoreCase("true")
+        || name.replaceFirst("\\d+$", "").equals(project + "_" + service + "_tmp");
+  }
+
+  /** Checks whether an earlier description shows the same run of the same container. */
+  public boolean stillRunsAs(Container earlier) {
+    return isActive() && id.equals(earlier.id) && finished.equals(earlier.finished);
   }
 
   /** Reads a line in {@link #FORMAT}; empty if it has another form. */
@@ -95,8 +109,9 @@ public record Container(
               Integer.parseInt(fields[5]),
               fields[6].equals("\"\"") ? Instant.EPOCH : parseTime(fields[6]),
               fields[7],
-              Boolean.parseBoolean(fields[8]),
-              fields[9]));
+              isOneOff(fields[8], fields[1], fields[9], fields[10]),
+              fields[9],
+              fields[10]));
     } catch (DateTimeParseException | NumberFormatException invalid) {
       return Optional.empty();
     }

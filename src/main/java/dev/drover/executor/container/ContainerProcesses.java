@@ -3,6 +3,7 @@ package dev.drover.executor.container;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Looks for containers without asking their engine. */
 public final class ContainerProcesses {
@@ -17,10 +18,17 @@ public final class ContainerProcesses {
 
   /** Checks whether any container of an engine has a process on this machine. */
   public static boolean exist(String runtime) {
-    List<String> parentPrograms = PARENT_PROGRAMS.getOrDefault(runtime, List.of(runtime));
+    return find(PARENT_PROGRAMS.getOrDefault(runtime, List.of(runtime))).findAny().isPresent();
+  }
+
+  /** Returns the ids of the processes whose programs begin with one of some names. */
+  public static Stream<Long> find(List<String> programs) {
     return ProcessHandle.allProcesses()
-        .flatMap(process -> process.info().command().stream())
-        .map(command -> Path.of(command).getFileName().toString())
-        .anyMatch(program -> parentPrograms.stream().anyMatch(program::startsWith));
+        .filter(
+            process ->
+                process.info().command().stream()
+                    .map(command -> Path.of(command).getFileName().toString())
+                    .anyMatch(program -> programs.stream().anyMatch(program::startsWith)))
+        .map(ProcessHandle::pid);
   }
 }

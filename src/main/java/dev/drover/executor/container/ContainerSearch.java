@@ -118,6 +118,12 @@ public final class ContainerSearch {
             .toArray(CompletableFuture<?>[]::new));
   }
 
+  /** Stops a container within its own grace period. Only the next query shows the result. */
+  public CompletableFuture<String> stop(
+      ContainerClient client, Container container, Duration timeout) {
+    return attempt(client, List.of("stop", container.id()), timeout);
+  }
+
   private CompletableFuture<String> end(Leftover leftover, Duration timeout) {
     String id = leftover.container.id();
     String gracePeriod = Long.toString(timeout.toSeconds() / 2);

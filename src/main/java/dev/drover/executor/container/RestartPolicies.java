@@ -34,14 +34,13 @@ public final class RestartPolicies {
     if (names.isEmpty()) {
       return completedFuture(null);
     }
-    List<String> update = concat(launch.client().engine(), List.of("update", "--restart=no"));
     String problem =
         "the engine has not removed the restart policy of `%s`; create that container anew, with `restart: \"no\"`"
             .formatted(names.get(0));
-    return commands
-        .run(concat(update, names), timeout)
-        .exceptionallyCompose(cause -> CompletableFuture.failedFuture(new IOException(problem)))
-        .thenAccept(output -> {});
+    return new PolicyRemoval(commands, launch.client().engine(), timeout)
+        .remove(names)
+        .thenAccept(output -> {})
+        .exceptionallyCompose(cause -> CompletableFuture.failedFuture(new IOException(problem)));
   }
 
   /**
@@ -78,10 +77,22 @@ public final class RestartPolicies {
             || command.contains(line.substring(line.lastIndexOf('/') + 1)));
   }
 
-  /** Says why a launch may start a container with a policy despite all removals, and what to do. */
-  public static Optional<String> findGap(ContainerLaunch launch, boolean isPolicyInFile) {
+  /**
+   * Says why a launch may start a container with a policy despite all removals, and what to do.
+   *
+   * @param isRecreatedByFile whether the Compose file has a service with a policy built or pulled
+   *     at each start
+   */
+  public static Optional<String> findGap(
+      ContainerLaunch launch, boolean isPolicyInFile, boolean isRecreatedByFile) {
     return switch (launch.policy()) {
-      case NONE, KEPT -> Optional.empty();
+      case NONE -> Optional.empty();
+      case KEPT ->
+          isRecreatedByFile
+              ? Optional.of(
+                  "`pull_policy` may create them anew, with the restart policy of their Compose file;"
+                      + " set `restart: \"no\"` there")
+              : Optional.empty();
       case UNKNOWN -> Optional.of(UNKNOWN_LAUNCH);
       case FROM_OPTION -> Optional.of("its commands set a restart policy; remove `--restart`");
       case FROM_FILE ->

@@ -2,6 +2,7 @@ package dev.drover.executor.container;
 
 import dev.drover.executor.AgentCall;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -14,4 +15,7 @@ public interface ServiceQueries {
 
   /** Returns the programs that its start runs. */
   CompletableFuture<List<ProgramLaunch>> findLaunches(AgentCall call);
+
+  /** Describes each restart policy that its Compose files give to the services that it starts. */
+  CompletableFuture<Optional<List<String>>> findRestartPolicies(AgentCall call);
 }

@@ -22,6 +22,7 @@ import dev.drover.executor.container.ServiceQueries;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRegistry;
+import dev.drover.executor.systemd.GuardedContainers;
 import dev.drover.executor.systemd.SystemdAgent;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.OcfExitCode;
@@ -198,7 +199,7 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
 
   /** See {@link SystemdAgent#guardContainers}. */
   public void guardContainers(
-      Set<String> units, Executor fileThread, Consumer<Optional<String>> whenEnded) {
+      Set<String> units, Executor fileThread, Consumer<GuardedContainers> whenEnded) {
     systemdAgent.guardContainers(units, fileThread, whenEnded);
   }
 

@@ -12,12 +12,14 @@ import dev.drover.executor.check.CheckReading;
 import dev.drover.executor.check.RequestAgent;
 import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.compose.ComposeExaminer;
+import dev.drover.executor.compose.MountExaminer;
 import dev.drover.executor.container.ServiceQueries;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.executor.signer.DataDirectoryExaminer;
+import dev.drover.executor.signer.FreeSpace;
 import dev.drover.executor.systemd.UnitExaminer;
 import dev.drover.format.DaemonThreads;
 import dev.drover.model.AgentId;
@@ -53,11 +55,14 @@ import org.jspecify.annotations.Nullable;
 /** Runs examinations on threads and processes of their own, so that no operation waits for one. */
 public final class LocalExaminer implements Examiner, AutoCloseable {
   private static final int MAX_PROGRAMS = 8;
+  private static final ExaminationResult UNKNOWN_DATABASE =
+      ExaminationResult.assumed("the node's release does not know this database");
 
   private final Path ocfRoot;
   private final @Nullable PacemakerToolCheck toolCheck;
   private final Path initScriptFolder;
   private final ComposeExaminer projects;
+  private final MountExaminer mounts;
   private final ServiceQueries services;
   private final LocalProgramRunner runner =
       new LocalProgramRunner(ProcessLimits.defaults(MAX_PROGRAMS));
@@ -80,6 +85,7 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
     this.toolCheck = toolFolder == null ? null : new PacemakerToolCheck(toolFolder);
     this.initScriptFolder = initScriptFolder;
     this.projects = new ComposeExaminer(ComposeAgent.DEFAULT_FOLDERS, monotonicClock);
+    this.mounts = new MountExaminer(ComposeAgent.DEFAULT_FOLDERS, monotonicClock);
   }
 
   @Override
@@ -115,6 +121,9 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
         case VALIDATION -> validate(callOf(examination), programs);
         case COMPOSE -> toResult(projects.examine(callOf(examination), programs, isRequested));
         case DATABASE -> examineDataDirectory(examination);
+        case SPACE -> examineSpace(examination);
+        case RESTART_POLICY -> examineRestartPolicies(examination);
+        case MOUNTS -> mounts.examine(callOf(examination), programs, isRequested);
         case SECRETS -> examineSecrets(examination.parameters());
         case CHECK -> runCheck(examination, programs);
         case FENCING, REACH -> throw new IllegalArgumentException(examination.toString());
@@ -159,10 +168,24 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
   private ExaminationResult examineDataDirectory(Examination examination) {
     DataDirectory directory = DataDirectory.in(examination.options()).orElse(null);
     if (directory == null) {
-      return ExaminationResult.assumed("the node's release does not know this database");
+      return UNKNOWN_DATABASE;
     }
     return new DataDirectoryExaminer(directory)
         .examine(services.findLaunches(callOf(examination)).join());
+  }
+
+  private static ExaminationResult examineSpace(Examination examination) {
+    return DataDirectory.in(examination.options())
+        .map(directory -> FreeSpace.in(Path.of(directory.path())).examine())
+        .orElse(UNKNOWN_DATABASE);
+  }
+
+  private ExaminationResult examineRestartPolicies(Examination examination) {
+    return services
+        .findRestartPolicies(callOf(examination))
+        .join()
+        .map(ExaminationResult::ofNotices)
+        .orElse(ExaminationResult.assumed("Compose cannot read the project"));
   }
 
   private Optional<Defect> examineAgent(AgentId agent) {

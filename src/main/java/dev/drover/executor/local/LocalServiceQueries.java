@@ -24,22 +24,29 @@ record LocalServiceQueries(
   public CompletableFuture<List<String>> findContainers(AgentCall call) {
     return call.agent().isComposeProject()
         ? projects.findContainers(call)
-        : askUnit(call, unit -> units.findContainers(call, unit));
+        : askUnit(call, List.of(), unit -> units.findContainers(call, unit));
   }
 
   @Override
   public CompletableFuture<List<ProgramLaunch>> findLaunches(AgentCall call) {
     return call.agent().isComposeProject()
         ? projects.findLaunches(call)
-        : askUnit(call, unit -> units.findLaunches(call, unit));
+        : askUnit(call, List.of(), unit -> units.findLaunches(call, unit));
   }
 
-  private <T> CompletableFuture<List<T>> askUnit(
-      AgentCall call, Function<String, CompletableFuture<List<T>>> question) {
+  @Override
+  public CompletableFuture<Optional<List<String>>> findRestartPolicies(AgentCall call) {
+    return call.agent().isComposeProject()
+        ? projects.findRestartPolicies(call)
+        : askUnit(call, Optional.of(List.of()), unit -> units.findRestartPolicies(call, unit));
+  }
+
+  private <T> CompletableFuture<T> askUnit(
+      AgentCall call, T withoutUnit, Function<String, CompletableFuture<T>> question) {
     return unitOf
         .apply(call.agent())
         .filter(unit -> SystemdAgent.isAvailable())
         .map(question)
-        .orElseGet(() -> CompletableFuture.completedFuture(List.of()));
+        .orElseGet(() -> CompletableFuture.completedFuture(withoutUnit));
   }
 }

@@ -4,6 +4,7 @@ import dev.drover.executor.StartGuards;
 import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.compose.ProjectPolicyRemover;
 import dev.drover.executor.process.ProgramRunner;
+import dev.drover.executor.systemd.GuardedContainers;
 import dev.drover.executor.systemd.SystemdAgent;
 import dev.drover.executor.systemd.UnitGuards;
 import dev.drover.executor.systemd.UnitGuards.Guard;
@@ -14,16 +15,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Guards the units and Compose projects of this machine. */
 public final class LocalStartGuards implements StartGuards {
   private final LocalAgentRunner agents;
   private final UnitGuards unitGuards;
   private final ProjectPolicyRemover projectPolicies;
+  private final ContainerWatch containers;
   private final Executor thread;
+
+  /** Counts the calls of {@link #replaceAll}, whose rounds may end in another order. */
+  private long latestRequest;
 
   /**
    * Creates an instance.
@@ -34,6 +42,7 @@ public final class LocalStartGuards implements StartGuards {
     this.agents = agents;
     this.unitGuards = new UnitGuards(UnitGuards.FOLDER, programs);
     this.projectPolicies = new ProjectPolicyRemover(ComposeAgent.DEFAULT_FOLDERS, programs);
+    this.containers = new ContainerWatch(projectPolicies, thread);
     this.thread = thread;
   }
 
@@ -57,10 +66,29 @@ public final class LocalStartGuards implements StartGuards {
 
   private void guard(Map<String, GuardedService> resources, Consumer<Optional<String>> whenEnded) {
     // Without systemd, nothing can start a unit.
-    if (!SystemdAgent.isAvailable()) {
-      whenEnded.accept(guardProjects(resources));
-      return;
-    }
+    boolean hasSystemd = SystemdAgent.isAvailable();
+    Map<String, Guard> units = hasSystemd ? unitsOf(resources) : Map.of();
+    Optional<String> ofUnits = hasSystemd ? guardUnits(units) : Optional.empty();
+    boolean hasProjects =
+        resources.values().stream().anyMatch(each -> each.agent().isComposeProject());
+    Supplier<CompletableFuture<GuardedContainers>> round =
+        () -> guardContainers(resources, units.keySet());
+    long number = ++latestRequest;
+    containers.handleWith(round::get);
+    var unused =
+        round
+            .get()
+            .thenAcceptAsync(
+                found -> {
+                  if (number == latestRequest && !hasProjects && !found.areStarted()) {
+                    containers.handleWith(null);
+                  }
+                  whenEnded.accept(ofUnits.or(found::danger));
+                },
+                thread);
+  }
+
+  private Map<String, Guard> unitsOf(Map<String, GuardedService> resources) {
     Map<String, Guard> units = new TreeMap<>();
     resources.forEach(
         (resource, service) ->
@@ -69,12 +97,16 @@ public final class LocalStartGuards implements StartGuards {
                 .ifPresent(
                     unit ->
                         units.merge(unit, new Guard(resource, service.guard()), Guard::stricter)));
-    Optional<String> ofUnits = guardUnits(units);
+    return units;
+  }
+
+  private CompletableFuture<GuardedContainers> guardContainers(
+      Map<String, GuardedService> resources, Set<String> units) {
     Optional<String> ofProjects = guardProjects(resources);
-    agents.guardContainers(
-        units.keySet(),
-        thread,
-        ofContainers -> whenEnded.accept(ofUnits.or(() -> ofProjects).or(() -> ofContainers)));
+    CompletableFuture<GuardedContainers> ofUnits = new CompletableFuture<>();
+    agents.guardContainers(units, thread, ofUnits::complete);
+    return ofUnits.thenApply(
+        found -> new GuardedContainers(found.areStarted(), ofProjects.or(found::danger)));
   }
 
   private Optional<String> guardUnits(Map<String, Guard> units) {

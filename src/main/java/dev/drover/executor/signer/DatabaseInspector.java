@@ -5,11 +5,16 @@ import dev.drover.model.signer.DataDirectory;
 import dev.drover.model.status.DatabaseUse;
 import java.util.concurrent.CompletableFuture;
 
-/** Port: finds out which database a client on this machine has open. */
-@FunctionalInterface
+/** Port: looks at the databases of the clients on this machine. */
 public interface DatabaseInspector {
   /** Returns what looks at the resource of a monitor, for as long as that monitor runs. */
   Inspection of(AgentCall monitor, DataDirectory directory);
+
+  /**
+   * Finds out whether a directory has no room for a write. The result completes within a second, on
+   * any thread, and is false if that is unknown.
+   */
+  CompletableFuture<Boolean> isFull(DataDirectory directory);
 
   /** Looks at one resource, one run at a time. */
   @FunctionalInterface

@@ -9,7 +9,9 @@ import dev.drover.model.status.DatabaseUse;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,6 +28,8 @@ public final class LocalDatabaseInspector implements DatabaseInspector {
   private final Path procFolder;
   private final ServiceQueries services;
   private final ThreadFactory threads = DaemonThreads.named("database");
+  private final Map<DataDirectory, CompletableFuture<Boolean>> spaceQueries =
+      new ConcurrentHashMap<>();
 
   /** Creates an inspector for the processes that a directory such as {@code /proc} describes. */
   public LocalDatabaseInspector(Path procFolder, ServiceQueries services) {
@@ -46,6 +50,22 @@ public final class LocalDatabaseInspector implements DatabaseInspector {
       threads.newThread(() -> result.complete(run(search, isRunning))).start();
       return result.completeOnTimeout(LATE, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     };
+  }
+
+  @Override
+  public CompletableFuture<Boolean> isFull(DataDirectory directory) {
+    // Threads must not pile up behind one that hangs.
+    return spaceQueries
+        .compute(
+            directory, (same, last) -> last == null || last.isDone() ? askForSpace(same) : last)
+        .exceptionally(unusablePath -> false)
+        .completeOnTimeout(false, 1, TimeUnit.SECONDS);
+  }
+
+  private CompletableFuture<Boolean> askForSpace(DataDirectory directory) {
+    return CompletableFuture.supplyAsync(
+        () -> FreeSpace.in(Path.of(directory.path())).isFull(),
+        task -> threads.newThread(task).start());
   }
 
   private static DatabaseUse run(ClientDatabaseSearch search, AtomicBoolean isRunning) {

@@ -2,44 +2,39 @@ package dev.drover.executor.systemd;
 
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
-import dev.drover.executor.container.Container;
-import dev.drover.executor.container.ContainerClient;
 import dev.drover.executor.container.RestartPolicies;
 import dev.drover.executor.systemd.UnitLaunches.Launched;
 import dev.drover.model.status.OcfExitCode;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Removes the restart policies from the containers of a guarded unit, whether it runs or not. Fails
- * with the cause and the remedy if their engine may still start them at boot.
+ * with the cause and the remedy if their engine may still start them at boot. Also looks for {@link
+ * StrayContainers}.
  */
 final class ContainerGuardOperation extends UnitOperation {
-  /** A container that runs, and whether its unit was stopped both before and after the query. */
-  record RunningContainer(String unit, Container container, boolean isUnitStopped) {}
-
   /** A query also fails if a container is removed just then. */
   private static final int MAX_ATTEMPTS = 2;
 
   private static final long RETRY_MILLIS = 1000;
 
   private final Executor fileThread;
-  private final Consumer<RunningContainer> whenRunning;
+  private final Runnable whenStrayRuns;
   private int attempts;
+  private boolean hasFoundLaunch;
 
   ContainerGuardOperation(
       SharedState sharedState,
       AgentCall call,
       Executor fileThread,
-      Consumer<RunningContainer> whenRunning,
+      Runnable whenStrayRuns,
       Consumer<AgentResult> whenEnded) {
     super(sharedState, call, call.agent().type(), whenEnded);
     this.fileThread = fileThread;
-    this.whenRunning = whenRunning;
+    this.whenStrayRuns = whenStrayRuns;
   }
 
   @Override
@@ -71,17 +66,22 @@ final class ContainerGuardOperation extends UnitOperation {
     if (!UnitLaunches.existIn(service)) {
       return CompletableFuture.completedFuture(List.of());
     }
+    hasFoundLaunch = true;
     UnitLaunches launches = new UnitLaunches(this, connection, service);
     return launches
         .list()
-        .thenCompose(launches::removePolicies)
         .thenCompose(
             all ->
-                connection
-                    .requestStatus(unit)
-                    .thenAccept(now -> reportRunning(all, service.status(), now))
-                    .thenApply(done -> UnitLaunches.findGaps(all)))
+                launches
+                    .removePolicies(all)
+                    .thenCombine(reportStrays(all, connection, service), (same, done) -> same))
+        .thenApply(UnitLaunches::findGaps)
         .exceptionallyCompose(failure -> excuse(failure, connection, service));
+  }
+
+  /** Whether the unit's commands visibly start containers. */
+  boolean hasFoundLaunch() {
+    return hasFoundLaunch;
   }
 
   /** The files of a stopped unit may be on a disk that only the active node mounts. */
@@ -97,20 +97,21 @@ final class ContainerGuardOperation extends UnitOperation {
             mayRemain -> mayRemain ? failed : CompletableFuture.completedFuture(List.of()));
   }
 
-  private void reportRunning(List<Launched> all, UnitStatus before, UnitStatus after) {
-    boolean isStopped = before.isInactive() && after.isInactive();
-    // An earlier launch may start a dependency that should outlast the unit.
-    all.stream()
-        .skip(isStopped ? Math.max(0, all.size() - 1) : 0)
-        .flatMap(ContainerGuardOperation::selectRunning)
-        .forEach(each -> whenRunning.accept(new RunningContainer(unit, each, isStopped)));
-  }
-
-  private static Stream<Container> selectRunning(Launched launched) {
-    ContainerClient client = launched.launch().client();
-    return launched.containers().stream()
-        .filter(each -> each.isActive() && !each.isOneOff() && launched.starts(each))
-        .filter(each -> client.isIdentified() && client.selector().matches(each, Instant.EPOCH));
+  private CompletableFuture<?> reportStrays(
+      List<Launched> all, SystemdConnection connection, ServiceState service) {
+    boolean isStopped = service.status().isInactive() || service.status().isFailed();
+    if (!isStopped || all.stream().flatMap(Launched::running).findAny().isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return new StrayContainers(this, connection, service)
+        .find()
+        .exceptionally(unknown -> List.of())
+        .thenAccept(
+            strays -> {
+              if (!strays.isEmpty()) {
+                whenStrayRuns.run();
+              }
+            });
   }
 
   private void report(ServiceState service, List<String> gaps) {

@@ -2,7 +2,6 @@ package dev.drover.executor.systemd;
 
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
-import dev.drover.executor.systemd.ContainerGuardOperation.RunningContainer;
 import dev.drover.model.AgentId;
 import dev.drover.model.task.Task;
 import java.time.Duration;
@@ -10,14 +9,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** One round of {@link ContainerGuardOperation}s for all guarded units, on the agent's thread. */
 final class ContainerGuards {
@@ -25,12 +21,15 @@ final class ContainerGuards {
   private static final Duration TIMEOUT = Duration.ofSeconds(25);
 
   private final Set<String> pendingUnits;
-  private final Consumer<Optional<String>> whenEnded;
+  private final StoppedUnitWatch stoppedUnits;
+  private final Consumer<GuardedContainers> whenEnded;
   private final SortedMap<String, String> failures = new TreeMap<>();
-  private final List<RunningContainer> running = new ArrayList<>();
+  private final List<ContainerGuardOperation> operations = new ArrayList<>();
 
-  ContainerGuards(Set<String> units, Consumer<Optional<String>> whenEnded) {
+  ContainerGuards(
+      Set<String> units, StoppedUnitWatch stoppedUnits, Consumer<GuardedContainers> whenEnded) {
     this.pendingUnits = new HashSet<>(units);
+    this.stoppedUnits = stoppedUnits;
     this.whenEnded = whenEnded;
   }
 
@@ -39,8 +38,15 @@ final class ContainerGuards {
     AgentId agent = new AgentId("systemd", null, unit);
     AgentCall call =
         new AgentCall(agent, unit, Task.STATUS, Duration.ZERO, TIMEOUT, Map.of(), Map.of());
-    return new ContainerGuardOperation(
-        shared, call, fileThread, running::add, result -> unitEnded(unit, result));
+    ContainerGuardOperation operation =
+        new ContainerGuardOperation(
+            shared,
+            call,
+            fileThread,
+            () -> stoppedUnits.reportStart(unit),
+            result -> unitEnded(unit, result));
+    operations.add(operation);
+    return operation;
   }
 
   private void unitEnded(String unit, AgentResult result) {
@@ -49,24 +55,10 @@ final class ContainerGuards {
     }
     pendingUnits.remove(unit);
     if (pendingUnits.isEmpty()) {
-      whenEnded.accept(Stream.concat(describeStrays(), failures.values().stream()).findFirst());
+      whenEnded.accept(
+          new GuardedContainers(
+              operations.stream().anyMatch(ContainerGuardOperation::hasFoundLaunch),
+              failures.values().stream().findFirst()));
     }
-  }
-
-  /** Two units may share a Compose file, so a container is a stray only if all are stopped. */
-  private Stream<String> describeStrays() {
-    Set<String> wanted =
-        running.stream()
-            .filter(each -> !each.isUnitStopped())
-            .map(each -> each.container().id())
-            .collect(Collectors.toSet());
-    return running.stream()
-        .filter(each -> !wanted.contains(each.container().id()))
-        .map(
-            each ->
-                ("`%s` is stopped, but its container `%s` runs; stop that container at once, or if"
-                        + " another resource runs it, guard that one too")
-                    .formatted(each.unit(), each.container().name()))
-        .sorted();
   }
 }

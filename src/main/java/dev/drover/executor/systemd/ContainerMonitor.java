@@ -56,7 +56,10 @@ final class ContainerMonitor {
                       .filter(each -> keepsRunning(each.launch(), service))
                       .map(each -> selectOwn(each, service.startTime()))
                       .toList();
-              List<Launched> own = countsUnseen ? started : selectActive(started);
+              List<Launched> own =
+                  countsUnseen
+                      ? started
+                      : UnitLaunches.select(started, (launched, each) -> each.isActive());
               // An attached client may still be creating or starting its containers.
               if (started.isEmpty()
                   || !service.hasMainProcess()
@@ -73,13 +76,6 @@ final class ContainerMonitor {
     return known != null
         && containersOf(known.launched).stream().anyMatch(Container::isActive)
         && !ContainerProcesses.exist("docker");
-  }
-
-  private static List<Launched> selectActive(List<Launched> all) {
-    return all.stream()
-        .map(each -> each.with(each.containers().stream().filter(Container::isActive).toList()))
-        .filter(each -> !each.containers().isEmpty())
-        .toList();
   }
 
   private static boolean hasStartedAll(List<Launched> all, Instant start) {

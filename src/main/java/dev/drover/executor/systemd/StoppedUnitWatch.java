@@ -57,6 +57,15 @@ final class StoppedUnitWatch {
     }
   }
 
+  /** Runs the listener of a unit whose service has started without it. */
+  void reportStart(String unit) {
+    Runnable listener = listeners.get(unit);
+    if (listener != null) {
+      remove(unit, listener);
+      listener.run();
+    }
+  }
+
   /** Handles the signal that a job of a unit was queued or has ended. */
   void jobChanged(String unit) {
     if (listeners.containsKey(unit)) {

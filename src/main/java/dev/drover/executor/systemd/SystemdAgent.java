@@ -112,6 +112,7 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
             restarts,
             new UnitRuns(dropIns),
             new ContainerMonitor(),
+            new HashSet<>(),
             this,
             runningOperations::remove);
   }
@@ -137,7 +138,8 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
   }
 
   /**
-   * Watches a stopped unit until it or a member of it starts, or the result is cancelled.
+   * Watches a stopped unit until it, a member or a container of it starts, or the result is
+   * cancelled.
    *
    * @param unit a full and valid name
    * @param whenStarted runs at most once, and must not block
@@ -210,20 +212,26 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
 
   /** See {@link ServiceQueries#findContainers}; the unit's name must be full and valid. */
   public CompletableFuture<List<String>> findContainers(AgentCall call, String unit) {
-    return ask(call, unit, UnitQueries::findContainers);
+    return ask(call, unit, UnitQueries::findContainers).thenApply(ids -> ids.orElse(List.of()));
   }
 
   /** See {@link ServiceQueries#findLaunches}; the unit's name must be full and valid. */
   public CompletableFuture<List<ProgramLaunch>> findLaunches(AgentCall call, String unit) {
-    return ask(call, unit, UnitQueries::findLaunches);
+    return ask(call, unit, UnitQueries::findLaunches).thenApply(all -> all.orElse(List.of()));
   }
 
-  private <T> CompletableFuture<List<T>> ask(
-      AgentCall call, String unit, Function<UnitQueries, CompletableFuture<List<T>>> question) {
-    CompletableFuture<List<T>> answer = new CompletableFuture<>();
+  /** See {@link ServiceQueries#findRestartPolicies}; the unit's name must be full and valid. */
+  public CompletableFuture<Optional<List<String>>> findRestartPolicies(
+      AgentCall call, String unit) {
+    return ask(call, unit, UnitQueries::findRestartPolicies);
+  }
+
+  private <T> CompletableFuture<Optional<T>> ask(
+      AgentCall call, String unit, Function<UnitQueries, CompletableFuture<T>> question) {
+    CompletableFuture<Optional<T>> answer = new CompletableFuture<>();
     var operation = new UnitQueryOperation<>(sharedState, call, unit, question, answer);
     if (!onAgentThread(() -> startOperation(operation))) {
-      answer.complete(List.of());
+      answer.complete(Optional.empty());
     }
     return answer;
   }
@@ -238,19 +246,19 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
   }
 
   /**
-   * Keeps the engines from starting the containers of guarded units at boot.
+   * Keeps the engines from starting the containers of guarded units at boot, and reports the
+   * containers of stopped ones to their {@linkplain #watch watches}.
    *
    * @param units full and valid names
    * @param fileThread reads the scripts of the units
-   * @param whenEnded receives the first danger that remains, with its remedy
    */
   public void guardContainers(
-      Set<String> units, Executor fileThread, Consumer<Optional<String>> whenEnded) {
+      Set<String> units, Executor fileThread, Consumer<GuardedContainers> whenEnded) {
     if (units.isEmpty()) {
-      whenEnded.accept(Optional.empty());
+      whenEnded.accept(GuardedContainers.NONE);
       return;
     }
-    ContainerGuards guards = new ContainerGuards(units, whenEnded);
+    ContainerGuards guards = new ContainerGuards(units, stoppedUnits, whenEnded);
     onAgentThread(
         () ->
             units.forEach(

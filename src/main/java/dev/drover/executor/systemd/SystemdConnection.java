@@ -107,6 +107,13 @@ final class SystemdConnection {
     return call(manager, "listUnitsByNames", units);
   }
 
+  /** Requests the units that are neither inactive nor failed. */
+  CompletableFuture<List<UnitStatus>> requestLiveUnits() {
+    List<String> states =
+        List.of("active", "reloading", "refreshing", "activating", "deactivating");
+    return call(manager, "listUnitsFiltered", states);
+  }
+
   CompletableFuture<List<UnitStatus>> requestStoppingUnits() {
     return call(manager, "listUnitsFiltered", List.of("deactivating"));
   }

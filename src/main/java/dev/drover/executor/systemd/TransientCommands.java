@@ -46,6 +46,11 @@ final class TransientCommands implements CommandRunner {
     this.service = service;
   }
 
+  /** Checks whether a unit is one of these commands. */
+  static boolean isQuery(String unit) {
+    return unit.startsWith(NAME_PREFIX);
+  }
+
   /** Returns the whole environment of the service. */
   CompletableFuture<Map<String, String>> readVariables(Duration timeout) {
     return run(List.of("--null"), timeout)

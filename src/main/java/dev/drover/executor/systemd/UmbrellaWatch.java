@@ -44,6 +44,10 @@ final class UmbrellaWatch {
             .agentThread()
             .scheduleWithFixedDelay(
                 this::listMembers, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    // They may have been found since the last operation of the unit has looked.
+    if (shared.unitsWithStrays().contains(unit)) {
+      report();
+    }
   }
 
   void cancel() {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,6 +134,12 @@ final class UnitDropIns {
   /** Deletes the file that could let foreign starts pass a guard. */
   private boolean removeFormer(String unit) {
     return deleteFile(fileOf(unit, FORMER_FILE_NAME));
+  }
+
+  /** Checks whether a drop-in shows that Drover runs or guards its unit. */
+  static boolean isOfDrover(String path) {
+    return Stream.of(FILE_NAME, SERVICE_FILE_NAME, UnitGuards.FILE_NAME)
+        .anyMatch(name -> path.endsWith("/" + name));
   }
 
   /** Reads a file that Drover keeps beside the drop-ins of a unit. */

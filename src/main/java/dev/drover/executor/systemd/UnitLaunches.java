@@ -9,12 +9,15 @@ import dev.drover.executor.container.ContainerLaunch.Policy;
 import dev.drover.executor.container.ContainerSearch;
 import dev.drover.executor.container.RestartPolicies;
 import dev.drover.format.ComposeFile;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +42,25 @@ final class UnitLaunches {
     boolean mayHavePolicyInFile() {
       return file == null
           || file.startedWith(launch.services()).stream().anyMatch(file::mayHaveRestartPolicy);
+    }
+
+    private Stream<String> policiesInFile() {
+      return file == null
+          ? Stream.empty()
+          : file.describeRestartPolicies(launch.services()).stream();
+    }
+
+    /** Checks whether the launch may replace a container that was prepared without its policy. */
+    boolean isRecreatedByFile() {
+      return file != null
+          && file.startedWith(launch.services()).stream()
+              .anyMatch(each -> file.mayRecreate(each) && file.mayHaveRestartPolicy(each));
+    }
+
+    /** Returns the running containers that the launch starts, except for one-off ones. */
+    Stream<Container> running() {
+      return containers.stream()
+          .filter(each -> each.isActive() && !each.isOneOff() && starts(each));
     }
 
     /** Checks whether the launch starts a container of its project. */
@@ -113,9 +135,80 @@ final class UnitLaunches {
         : commands.run(command, operation.remainingTime()).thenApply(output -> planned);
   }
 
+  /** Describes the restart policies in the Compose files, which needs no engine. */
+  CompletableFuture<List<String>> describePoliciesInFiles() {
+    return forEachLaunch(this::readFile)
+        .thenApply(all -> all.stream().flatMap(Launched::policiesInFile).distinct().toList());
+  }
+
   /** Lists the containers that exist. */
   CompletableFuture<List<Launched>> list() {
     return forEachLaunch(launch -> readFile(launch).thenCompose(this::list));
+  }
+
+  /**
+   * Lists the containers of the command that runs the service itself. An earlier command may start
+   * a dependency that should outlast the unit.
+   */
+  CompletableFuture<List<Launched>> listOfLastCommand() {
+    return resolve(this::findInLastCommand)
+        .thenCompose(launches -> inTurn(launches, each -> readFile(each).thenCompose(this::list)));
+  }
+
+  private List<ContainerLaunch> findInLastCommand(
+      Map<String, String> variables, boolean areVariablesComplete) {
+    return service
+        .commands("ExecStartPre", "ExecStartPost", "ExecStart")
+        .map(command -> List.of(command.expand(variables, areVariablesComplete)))
+        .map(command -> ClientFinder.findLaunches(command, variables))
+        .reduce(List.of(), (earlier, later) -> later.isEmpty() ? earlier : later);
+  }
+
+  /** Stops some containers. Only the next query shows whether that has worked. */
+  CompletableFuture<?> stop(List<Launched> all) {
+    return CompletableFuture.allOf(
+        all.stream()
+            .flatMap(
+                launched ->
+                    launched.containers.stream()
+                        .map(
+                            each ->
+                                search.stop(
+                                    launched.launch.client(), each, operation.remainingTime())))
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  /** Removes the policies of all containers, and fails unless the engine then shows none. */
+  CompletableFuture<?> confirmNoPolicy() {
+    return list()
+        .thenApply(UnitLaunches::selectWithPolicy)
+        .thenCompose(this::removePolicies)
+        .thenCompose(this::refresh)
+        .thenApply(UnitLaunches::selectWithPolicy)
+        .thenCompose(
+            left ->
+                left.isEmpty()
+                    ? completedFuture(null)
+                    : CompletableFuture.failedFuture(
+                        new IOException(
+                            "`%s` still has one".formatted(left.get(0).containers.get(0).name()))));
+  }
+
+  private static List<Launched> selectWithPolicy(List<Launched> all) {
+    return select(all, (launched, container) -> container.hasRestartPolicy());
+  }
+
+  /** Keeps some containers, and the launches that have one of them. */
+  static List<Launched> select(List<Launched> all, BiPredicate<Launched, Container> isWanted) {
+    return all.stream()
+        .map(
+            launched ->
+                launched.with(
+                    launched.containers.stream()
+                        .filter(each -> isWanted.test(launched, each))
+                        .toList()))
+        .filter(launched -> !launched.containers.isEmpty())
+        .toList();
   }
 
   private CompletableFuture<Launched> list(Launched planned) {
@@ -154,7 +247,11 @@ final class UnitLaunches {
   /** Says why the next start may give a container a policy. */
   static List<String> findGaps(List<Launched> all) {
     return all.stream()
-        .flatMap(each -> RestartPolicies.findGap(each.launch, each.mayHavePolicyInFile()).stream())
+        .flatMap(
+            each ->
+                RestartPolicies.findGap(
+                    each.launch, each.mayHavePolicyInFile(), each.isRecreatedByFile())
+                    .stream())
         .toList();
   }
 
@@ -165,16 +262,21 @@ final class UnitLaunches {
 
   private <T> CompletableFuture<List<T>> forEachLaunch(
       Function<ContainerLaunch, CompletableFuture<T>> step) {
-    return resolve().thenCompose(launches -> inTurn(launches, step));
+    return resolve((variables, areComplete) -> find(service, variables, areComplete))
+        .thenCompose(launches -> inTurn(launches, step));
   }
 
-  /** Lets systemd print the environment if the commands contain variables. */
-  private CompletableFuture<List<ContainerLaunch>> resolve() {
-    List<ContainerLaunch> visible = find(service, service.variables(), false);
+  /**
+   * Lets systemd print the environment if the commands contain variables.
+   *
+   * @param finder receives the variables, and whether they are complete
+   */
+  private CompletableFuture<List<ContainerLaunch>> resolve(
+      BiFunction<Map<String, String>, Boolean, List<ContainerLaunch>> finder) {
     if (service.startCommands().stream().noneMatch(line -> line.contains("$"))) {
-      return completedFuture(visible);
+      return completedFuture(finder.apply(service.variables(), false));
     }
-    return commands.readVariables(timeout()).thenApply(all -> find(service, all, true));
+    return commands.readVariables(timeout()).thenApply(all -> finder.apply(all, true));
   }
 
   private static List<ContainerLaunch> find(

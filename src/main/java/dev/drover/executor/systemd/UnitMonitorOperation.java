@@ -87,7 +87,7 @@ final class UnitMonitorOperation extends UnitOperation {
 
   private void checkStop(SystemdConnection connection, ServiceState service) {
     new UnitStopCheck(this, service)
-        .findDoubt(connection, doubt -> handleStoppedUnit(service.status(), doubt));
+        .findDoubt(connection, doubt -> handleStoppedUnit(connection, service, doubt));
   }
 
   /** Whether someone has just stopped the unit, and this node still lets them start it. */
@@ -135,19 +135,37 @@ final class UnitMonitorOperation extends UnitOperation {
         });
   }
 
-  private void handleStoppedUnit(UnitStatus status, Optional<String> doubt) {
+  private void handleStoppedUnit(
+      SystemdConnection connection, ServiceState service, Optional<String> doubt) {
     if (doubt.isPresent()) {
       finishWithExitCode(OcfExitCode.GENERIC_ERROR, doubt.get());
     } else if (!keepsPermit() && shared.permits().revokeStanding(unit)) {
       // This result ends the claim, so it must have been true after the permit.
       shared.restarts().forget(unit);
       checkNow();
-    } else if (status.isMissing()) {
+    } else if (service.status().isMissing()) {
       finish(AgentResult.notInstalled("the unit `%s` does not exist".formatted(unit)));
     } else {
-      finishWithExitCode(
-          OcfExitCode.NOT_RUNNING, status.activeState.equals("inactive") ? "" : status.describe());
+      checkStrays(connection, service);
     }
+  }
+
+  /** For a probe, they are a running copy, like the {@linkplain #probeMembers members}. */
+  private void checkStrays(SystemdConnection connection, ServiceState service) {
+    UnitStatus status = service.status();
+    StrayContainers strays = new StrayContainers(this, connection, service);
+    handleOnAgentThread(
+        strays.find(),
+        (found, cause) -> {
+          if (cause == null && found.isEmpty()) {
+            finishWithExitCode(
+                OcfExitCode.NOT_RUNNING, status.isInactive() ? "" : status.describe());
+          } else {
+            finishWithExitCode(
+                call.interval().isZero() ? OcfExitCode.OK : OcfExitCode.GENERIC_ERROR,
+                cause == null ? strays.describe(found) : strays.describeSilence());
+          }
+        });
   }
 
   private boolean keepsPermit() {

@@ -4,6 +4,7 @@ import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.config.StopWaiver;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.guard.GuardedUnits;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -62,6 +64,7 @@ abstract class UnitOperation {
    * The objects that all operations of an agent share.
    *
    * @param reconnectTimeout how long the bus may be unreachable before an operation fails
+   * @param unitsWithStrays those for which the latest search has found {@link StrayContainers}
    * @param agent runs operations on other units
    * @param removeOperation is called once for each operation, before its result is reported
    */
@@ -76,6 +79,7 @@ abstract class UnitOperation {
       OperatorRestarts restarts,
       UnitRuns runs,
       ContainerMonitor containers,
+      Set<String> unitsWithStrays,
       ResourceAgent agent,
       Consumer<UnitOperation> removeOperation) {}
 
@@ -132,6 +136,15 @@ abstract class UnitOperation {
 
   final boolean isGuarded() {
     return findGuard().isPresent();
+  }
+
+  /** The first probe of a new resource comes before its default guard. */
+  final boolean mayBeGuarded() {
+    Map<String, String> options = call.metaAttributes();
+    return isGuarded()
+        || !(options.containsKey("clone")
+            || ValueParser.isFalse(options.getOrDefault(GuardedUnits.OPTION, ""))
+            || ValueParser.isTrue(options.getOrDefault(SafeToRunTwice.OPTION, "")));
   }
 
   final boolean hasGuard(StartGuard kind) {

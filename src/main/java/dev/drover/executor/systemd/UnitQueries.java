@@ -36,12 +36,14 @@ final class UnitQueries {
   /** Returns the ids of the running containers that its commands identify. */
   CompletableFuture<List<String>> findContainers() {
     return listLaunched()
-        .thenApply(all -> all.stream().flatMap(UnitQueries::selectOwn).map(Container::id).toList());
+        .thenApply(all -> all.stream().flatMap(Launched::running).map(Container::id).toList());
   }
 
-  private static Stream<Container> selectOwn(Launched launched) {
-    return launched.containers().stream()
-        .filter(each -> each.isActive() && !each.isOneOff() && launched.starts(each));
+  /** Describes the restart policies in its Compose files; fails if one cannot be read. */
+  CompletableFuture<List<String>> findRestartPolicies() {
+    return UnitLaunches.existIn(service)
+        ? new UnitLaunches(operation, connection, service).describePoliciesInFiles()
+        : completedFuture(List.of());
   }
 
   private CompletableFuture<List<Launched>> listLaunched() {

@@ -13,6 +13,11 @@ import org.jspecify.annotations.Nullable;
 final class UnitStartOperation extends UnitJobOperation {
   private static final long STOP_POLL_MILLIS = 200;
 
+  /** A query also fails if a container is removed just then. */
+  private static final int MAX_ATTEMPTS = 3;
+
+  private static final long RETRY_MILLIS = 1000;
+
   /** The connection that keeps systemd from forgetting why it has skipped the start. */
   private @Nullable SystemdConnection referrer;
 
@@ -68,6 +73,7 @@ final class UnitStartOperation extends UnitJobOperation {
 
   private void queueStart(SystemdConnection connection) {
     shared.permits().grant(unit);
+    shared.unitsWithStrays().remove(unit);
     shared.runs().prepareStart(unit);
     referrer = connection;
     connection.keepUnit(unit);
@@ -130,12 +136,7 @@ final class UnitStartOperation extends UnitJobOperation {
       shared.permits().grantStanding(unit);
     }
     if (status.isRunning() && isGuarded() && UnitLaunches.existIn(service)) {
-      // The unit's commands may have replaced the containers. `ContainerGuards` reports a failure.
-      UnitLaunches launches = new UnitLaunches(this, connection, service);
-      Runnable succeed = () -> finishWithExitCode(OcfExitCode.OK, "");
-      schedule(remainingTime().toMillis() / 2, succeed);
-      handleOnAgentThread(
-          launches.list().thenCompose(launches::removePolicies), (all, cause) -> succeed.run());
+      confirmNoPolicy(new UnitLaunches(this, connection, service), MAX_ATTEMPTS);
     } else if (status.isRunning()) {
       finishWithExitCode(OcfExitCode.OK, "");
     } else {
@@ -146,6 +147,31 @@ final class UnitStartOperation extends UnitJobOperation {
       String reason = status.describe() + " after its start" + hint;
       finish(findSignerConflict(service).orElse(AgentResult.error(reason, elapsed())));
     }
+  }
+
+  /** The unit's commands may have replaced the containers. */
+  private void confirmNoPolicy(UnitLaunches launches, int attempts) {
+    // `ContainerGuards` reports a policy that remains under the default guard.
+    boolean isRequired = !hasGuard(StartGuard.DEFAULT);
+    Runnable succeed = () -> finishWithExitCode(OcfExitCode.OK, "");
+    if (!isRequired) {
+      schedule(remainingTime().toMillis() / 2, succeed);
+    }
+    noteProgress("its engine has not confirmed that its containers have no restart policy");
+    handleOnAgentThread(
+        launches.confirmNoPolicy(),
+        (done, cause) -> {
+          if (cause == null || !isRequired) {
+            succeed.run();
+          } else if (attempts > 1) {
+            schedule(RETRY_MILLIS, () -> confirmNoPolicy(launches, attempts - 1));
+          } else {
+            String reason =
+                "`%s` has started, but its containers may have a restart policy: %s"
+                    .formatted(unit, SystemdConnection.errorMessage(cause));
+            finish(AgentResult.error(reason, elapsed()));
+          }
+        });
   }
 
   private String describeSkip(String condition) {

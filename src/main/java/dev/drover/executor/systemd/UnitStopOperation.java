@@ -307,14 +307,36 @@ final class UnitStopOperation extends UnitJobOperation {
       waitFor(process.get());
       checkLater();
     } else if (isConfirmed || !lacksConfirmation(service)) {
-      shared.runs().confirmStop(unit, service);
-      if (shared.dropIns().removeServiceSettings(unit)) {
-        connection.reloadUnitFiles().exceptionally(ignored -> null);
-      }
-      stopMembers(service);
+      stopStrays(connection, service);
     } else {
       fail(service.describeUnconfirmedStop());
     }
+  }
+
+  private void stopStrays(SystemdConnection connection, ServiceState service) {
+    StrayContainers strays = new StrayContainers(this, connection, service);
+    handleOnAgentThread(
+        strays.find(),
+        (found, cause) -> {
+          if (cause == null && !found.isEmpty()) {
+            waitFor(strays.describe(found));
+            handleOnAgentThread(strays.stop(found), (done, failure) -> checkLater());
+          } else if (cause != null && !isWaived(StopWaiver.UNCONFIRMED_STOP)) {
+            waitFor(strays.describeSilence());
+            checkLater();
+          } else {
+            confirmStop(connection, service);
+          }
+        });
+  }
+
+  private void confirmStop(SystemdConnection connection, ServiceState service) {
+    shared.unitsWithStrays().remove(unit);
+    shared.runs().confirmStop(unit, service);
+    if (shared.dropIns().removeServiceSettings(unit)) {
+      connection.reloadUnitFiles().exceptionally(ignored -> null);
+    }
+    stopMembers(service);
   }
 
   /** A failed stop gets the node fenced, so no later operation could report the conflict. */

@@ -12,6 +12,12 @@ public enum ExaminationKind {
   COMPOSE,
   /** The directory in which a signer's unit or project would open its database. */
   DATABASE,
+  /** The free space in a signer's data directory. */
+  SPACE,
+  /** The restart policies in the Compose files of a signer's unit or project. */
+  RESTART_POLICY,
+  /** The mounts of a Compose project, which must not depend on the home or working directory. */
+  MOUNTS,
   /** The secret files that a resource's parameters and checks name. */
   SECRETS,
   /** A configured check that belongs to no monitor. */

@@ -53,7 +53,7 @@ public record Examination(
 
   public Duration timeout() {
     return switch (subject.kind()) {
-      case FENCING, COMPOSE, DATABASE -> MAX_TIMEOUT;
+      case FENCING, COMPOSE, DATABASE, RESTART_POLICY, MOUNTS -> MAX_TIMEOUT;
       default ->
           Collections.min(List.of(MAX_TIMEOUT, check().map(CheckConfig::timeout).orElse(TIMEOUT)));
     };
@@ -61,12 +61,13 @@ public record Examination(
 
   /**
    * Returns the result of a run that does not end. That shows nothing about a data directory, whose
-   * fault would keep the signer from a node.
+   * fault would keep the signer from a node, or about the lines of a file.
    */
   public ExaminationResult resultOfHang(String reason) {
-    return subject.kind() == ExaminationKind.DATABASE
-        ? ExaminationResult.GAVE_WAY
-        : ExaminationResult.failed(reason);
+    return switch (subject.kind()) {
+      case DATABASE, RESTART_POLICY, MOUNTS -> ExaminationResult.GAVE_WAY;
+      default -> ExaminationResult.failed(reason);
+    };
   }
 
   /** Leaves out the parameters, which may be secret. */

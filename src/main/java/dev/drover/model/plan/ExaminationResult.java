@@ -67,6 +67,11 @@ public record ExaminationResult(List<Defect> defects, String assumption, boolean
     return of(List.of(Defect.of(reason)));
   }
 
+  /** Returns a result with things that an operator only has to know of. */
+  public static ExaminationResult ofNotices(List<String> texts) {
+    return of(texts.stream().map(text -> Defect.ofNotice(NoticeKind.PLAIN, text)).toList());
+  }
+
   public static ExaminationResult assumed(String reason) {
     return new ExaminationResult(List.of(), reason, false);
   }

@@ -52,7 +52,22 @@ public record JudgedExaminations(List<JudgedFault> faults) {
             RemedyKind.REMOVE_SWITCHOVER_OBSTACLE.of());
       }
       if (fault.isNotice()) {
-        return ClusterProblem.warning(ProblemId.EXAMINATION_NOTICE, resource, cause, Remedy.NONE);
+        return switch (subject().kind()) {
+          case RESTART_POLICY ->
+              ClusterProblem.warning(
+                  ProblemId.SIGNER_WITH_RESTART_POLICY,
+                  resource,
+                  cause,
+                  RemedyKind.REMOVE_RESTART_POLICY.of(node));
+          case MOUNTS ->
+              ClusterProblem.warning(
+                  ProblemId.MOUNT_DEPENDS_ON_SHELL,
+                  resource,
+                  cause,
+                  RemedyKind.STATE_MOUNTED_PATH.of(node));
+          default ->
+              ClusterProblem.warning(ProblemId.EXAMINATION_NOTICE, resource, cause, Remedy.NONE);
+        };
       }
       Remedy remedy =
           subject().kind() == ExaminationKind.FENCING
@@ -74,13 +89,22 @@ public record JudgedExaminations(List<JudgedFault> faults) {
             .formatted(subject.resource(), node, fault.describe());
       }
       if (fault.isNotice()) {
-        return "%s on %s needs attention: %s".formatted(subject.resource(), node, fault.describe());
+        String meaning =
+            switch (subject.kind()) {
+              case RESTART_POLICY ->
+                  "can come back at boot and sign twice, because of its Compose file";
+              case MOUNTS ->
+                  "has a mount that depends on `~`, HOME or PWD, which Drover does not set";
+              default -> "needs attention";
+            };
+        return "%s on %s %s: %s".formatted(subject.resource(), node, meaning, fault.describe());
       }
       String consequence =
           switch (subject.kind()) {
             case FENCING ->
                 "could not fence %s with %s".formatted(subject.name(), subject.resource());
             case REACH -> "would not take over";
+            case SPACE -> "lacks space for " + subject.resource();
             default -> "is not ready for " + subject.resource();
           };
       return "%s %s: %s".formatted(node, consequence, fault.describe());

@@ -295,6 +295,10 @@ public enum RemedyKind {
       "if this persists, check whether a firewall blocks the replication port %2$s of %1$s",
       "nc -zv %1$s %2$s"),
   TEST_LINK("", "ping %1$s"),
+  REMOVE_RESTART_POLICY("remove that line on %1$s; that restarts nothing", ""),
+  STATE_MOUNTED_PATH(
+      "write that absolute path in its place on %1$s, unless the data that you want is elsewhere",
+      ""),
   REPAIR_EXAMINED(
       "repair that on %1$s; the next examination notices the repair",
       "drover cluster wait --ready 30s"),

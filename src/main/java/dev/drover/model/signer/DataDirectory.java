@@ -58,6 +58,11 @@ public record DataDirectory(String path, DatabaseLayout layout) {
     return new TreeMap<>(Map.of(PATH, path, LAYOUT, layout.name()));
   }
 
+  /** Returns the directory that the variables of an operation name, unless it is a follower's. */
+  public static Optional<DataDirectory> ofSigner(Map<String, String> variables) {
+    return variables.containsKey(BLOCK_ATTRIBUTE) ? Optional.empty() : in(variables);
+  }
+
   /** Returns the directory that some variables name, if this release knows its layout. */
   public static Optional<DataDirectory> in(Map<String, String> variables) {
     return Stream.of(DatabaseLayout.values())

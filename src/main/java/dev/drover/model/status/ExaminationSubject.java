@@ -17,6 +17,9 @@ public record ExaminationSubject(ExaminationKind kind, String resource, String n
       case VALIDATION -> "`validate-all` of " + resource;
       case COMPOSE -> "the Compose project of " + resource;
       case DATABASE -> "the data directory of " + resource;
+      case SPACE -> "the free space of " + resource;
+      case RESTART_POLICY -> "the restart policies of " + resource;
+      case MOUNTS -> "the mounts of " + resource;
       case SECRETS -> "the secret files of " + resource;
       case CHECK -> "the check `%s` of %s".formatted(name, resource);
       case FENCING -> "the fencing of %s by %s".formatted(name, resource);

@@ -50,8 +50,8 @@ class StarterRetriesTest {
   @ParameterizedTest
   @CsvSource({
     "service --unit gitea --address 192.0.2.10/24, gitea",
-    "icon, validator",
-    "ethereum, validator",
+    "icon" + ValidatorOptions.ICON + ", validator",
+    "ethereum" + ValidatorOptions.ETHEREUM + ", validator",
     "postgresql --major-version 15 --address 192.0.2.10/24, address"
   })
   void failedStartIsRetried(String kind, String resource) throws IOException {

@@ -21,6 +21,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
+import dev.drover.executor.signer.HiddenDatabases;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.levels.TestLevel;
@@ -124,7 +125,7 @@ class NodeWorkerTest {
         this::startAgent,
         UnitWatch.NONE,
         TimeoutAdvisor.ASSUMING,
-        (monitor, directory) -> CompletableFuture::new,
+        new HiddenDatabases(),
         StartRecords.of(context),
         readActivations(),
         messageSender,

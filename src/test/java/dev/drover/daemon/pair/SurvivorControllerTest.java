@@ -22,6 +22,7 @@ import dev.drover.daemon.execution.UnconfirmedActivations;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
+import dev.drover.executor.signer.HiddenDatabases;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.levels.TestLevel;
@@ -163,7 +164,7 @@ class SurvivorControllerTest {
                 },
                 UnitWatch.NONE,
                 TimeoutAdvisor.ASSUMING,
-                (monitor, directory) -> CompletableFuture::new,
+                new HiddenDatabases(),
                 StartRecords.of(
                     TestContexts.of(
                         cluster.site("b", PeerRole.MEMBER),

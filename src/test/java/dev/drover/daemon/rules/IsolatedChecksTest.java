@@ -10,6 +10,8 @@ import dev.drover.model.fact.MissingAgent;
 import dev.drover.model.fact.MissingSecretFile;
 import dev.drover.model.fact.ParameterMistake;
 import dev.drover.model.fact.ReportedUnit;
+import dev.drover.model.fact.ShellDependentMount;
+import dev.drover.model.fact.SignerRestartPolicy;
 import dev.drover.model.fact.StartsAtBoot;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.fact.WithoutReach;
@@ -36,6 +38,8 @@ class IsolatedChecksTest {
           new AdvisedTimeout("web", "start", 900_000),
           new MissingAgent("web", "a", ""),
           new MissingSecretFile("web", "a", "password"),
+          new ShellDependentMount("web", "a", "the service `db` mounts /data at /data"),
+          new SignerRestartPolicy("web", "a", "the service `node` has `restart: always`"),
           new ParameterMistake("web", "port", true, ""),
           new ReportedUnit("web", "b", "oneshot", false, "run", "", 900_000),
           new StartsAtBoot("web", "b", "systemctl disable web"));

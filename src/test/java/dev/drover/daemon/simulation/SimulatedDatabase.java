@@ -14,6 +14,9 @@ public final class SimulatedDatabase implements DatabaseInspector {
   /** Whether the daemon may not look at the files of the clients. */
   public boolean isHidden;
 
+  /** Whether the signer votes without a record, because there is no room for it. */
+  public boolean isFull;
+
   private final SimulatedMachine machine;
   private boolean isFollowerElsewhere;
   private boolean isSignerElsewhere;
@@ -54,6 +57,11 @@ public final class SimulatedDatabase implements DatabaseInspector {
   public Inspection of(AgentCall monitor, DataDirectory directory) {
     String service = ClusterFile.serviceOf(monitor.resource());
     return () -> CompletableFuture.completedFuture(findUse(service));
+  }
+
+  @Override
+  public CompletableFuture<Boolean> isFull(DataDirectory directory) {
+    return CompletableFuture.completedFuture(isFull);
   }
 
   private DatabaseUse findUse(String service) {

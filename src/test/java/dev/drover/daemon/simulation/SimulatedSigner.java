@@ -49,7 +49,9 @@ public final class SimulatedSigner {
       boolean isRecalled = openHeight == 0 && signedHeights.contains(newestBlock + 1);
       openHeight = newestBlock + 1;
       if (!isRecalled) {
-        signedHeights.add(openHeight);
+        if (!machine.database.isFull) {
+          signedHeights.add(openHeight);
+        }
         cluster.log(machine.name, "votes at the height " + openHeight);
         cluster.votes.add(machine.name, openHeight);
       }

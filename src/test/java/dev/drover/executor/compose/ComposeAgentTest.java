@@ -76,17 +76,17 @@ class ComposeAgentTest {
           case PLUGIN ->
               """
               docker compose -f FILE -p p up --no-start
-              docker compose -f FILE -p p up --detach --wait
+              docker compose -f FILE -p p up --detach --no-recreate --wait
               docker compose -f FILE -p p down --timeout N --remove-orphans""";
           case VERSION_1 ->
               """
               docker-compose -f FILE -p p up --no-start
-              docker-compose -f FILE -p p up --detach
+              docker-compose -f FILE -p p up --detach --no-recreate
               docker-compose -f FILE -p p down --timeout N --remove-orphans""";
           default ->
               """
               podman-compose -f FILE -p p up --no-start
-              podman-compose -f FILE -p p up --detach
+              podman-compose -f FILE -p p up --detach --no-recreate
               podman-compose -f FILE -p p down --timeout N""";
         };
     assertEquals(expected, changes());
@@ -99,7 +99,9 @@ class ComposeAgentTest {
     runTask("start");
     String beginning = "docker compose --project-directory " + folder + " -p p ";
     assertEquals(
-        List.of(beginning + "up --no-start web db", beginning + "up --detach --wait web db"),
+        List.of(
+            beginning + "up --no-start web db",
+            beginning + "up --detach --no-recreate --wait web db"),
         docker.readChanges());
   }
 
@@ -109,7 +111,9 @@ class ComposeAgentTest {
     parameters.put("project_directory", folder.toString());
     install(Compose.PODMAN_COMPOSE);
     assertEquals(OperationResult.exited(0), runTask("start"));
-    assertEquals("podman-compose -p p up --no-start\npodman-compose -p p up --detach", changes());
+    assertEquals(
+        "podman-compose -p p up --no-start\npodman-compose -p p up --detach --no-recreate",
+        changes());
     assertEquals(folder.toRealPath(), docker.readWorkingDirectory());
   }
 
@@ -125,8 +129,10 @@ class ComposeAgentTest {
     assertEquals(
         """
         docker compose -f FILE -p p up --no-start
-        docker update --restart=no b c d
-        docker compose -f FILE -p p up --detach --wait""",
+        docker update --restart=no b
+        docker update --restart=no c
+        docker update --restart=no d
+        docker compose -f FILE -p p up --detach --no-recreate --wait""",
         changes());
   }
 
@@ -147,6 +153,38 @@ class ComposeAgentTest {
   }
 
   @Test
+  void failsStartIfAContainerHasAPolicyAfterwards() throws IOException {
+    docker.before(" --detach ", "sed -i 's/|created||||web/|created||always||web/' containers");
+    docker.createContainers("/a|created||||web");
+
+    assertThat(runTask("start").reason()).startsWith("container `a` has started with a restart");
+    assertThat(changes()).endsWith("docker update --restart=no a");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"podman version 5.2.2, 1", "podman version 5.4.0, 0", "podman version 5.10.1, 0"})
+  void podmanThatWouldDropLimitsIsNotAskedToUpdate(String version, int exitCode)
+      throws IOException {
+    docker
+        .createContainers("/a|created||always||web")
+        .before(" --version ", "echo " + version + "; exit");
+
+    assertThat(runTask("start").exitCode()).isEqualTo(exitCode);
+    assertThat(changes().contains("update")).isEqualTo(exitCode == 0);
+  }
+
+  @Test
+  void serviceWithoutReplicasNeedsNoContainer() throws IOException {
+    docker
+        .setContainers(HEALTHY_WEB)
+        .before(
+            " config ",
+            "case $* in *config) echo 'services: {db: {deploy: {replicas: 0}}}'; exit; esac");
+
+    assertEquals(OperationResult.exited(0), runTask("monitor"));
+  }
+
+  @Test
   void failsStartIfNoContainerIsCreated() throws IOException {
     docker.createContainers();
     OperationResult result = runTask("start");
@@ -164,10 +202,10 @@ class ComposeAgentTest {
         .createContainers(describeContainer("web", "created", "starting"))
         .before(
             " inspect ",
-            "[ $(grep -c inspect calls) -lt 3 ] || sed -i s/starting/%s/ containers"
+            "[ $(grep -c inspect calls) -lt 4 ] || sed -i s/starting/%s/ containers"
                 .formatted(health));
     assertEquals(new OperationResult(0, exitCode, reason), runTask("start"));
-    assertEquals(3, docker.readCalls().stream().filter(call -> call.contains("inspect")).count());
+    assertEquals(4, docker.readCalls().stream().filter(call -> call.contains("inspect")).count());
   }
 
   @Test

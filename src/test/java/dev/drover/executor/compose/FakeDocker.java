@@ -40,7 +40,8 @@ final class FakeDocker {
         *:compose) echo 'docker: unknown command: docker compose' >&2; exit 1 ;;
         *:ps) cut -d'|' -f1 containers | tr -d /; exit ;;
         *:container | *:inspect) cat containers; exit ;;
-        *:update) exit ;;
+        *:--version) exit ;;
+        *:update) sed -i -E "s,^(/$3([|][^|]*){2}[|])[^|]*,\\1no," containers; exit ;;
         *:stop) shift 3; for name; do sed -i "s,^/$name|[a-z]*,/$name|exited," containers; done; exit ;;
         *:rm) shift 2; for name; do sed -i "\\,^/$name|,d" containers; done; exit ;;
       esac
@@ -125,7 +126,7 @@ final class FakeDocker {
   /** Returns the calls that may change something. */
   List<String> readChanges() throws IOException {
     return readCalls().stream()
-        .filter(call -> !call.matches(".* (ps|inspect|version|config)( .*)?"))
+        .filter(call -> !call.matches(".* (ps|inspect|(--)?version|config)( .*)?"))
         .toList();
   }
 

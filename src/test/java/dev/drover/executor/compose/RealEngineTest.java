@@ -35,6 +35,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs projects with a real engine. Only {@code src/test/compose/run} enables these tests. It
@@ -121,12 +123,7 @@ class RealEngineTest {
   @Test
   void ignoresOneOffContainer() throws Exception {
     assertEquals(OK, runTask("start"));
-    boolean isProgram = Files.exists(programs.resolve(runtime + "-compose"));
-    List<String> command =
-        new ArrayList<>(isProgram ? List.of(runtime + "-compose") : List.of(runtime, "compose"));
-    command.addAll(List.of("-f", folder + "/compose.yaml", "-p", "shop"));
-    command.addAll(List.of("run", "-T", "--no-deps", "db", "true"));
-    String output = run(command.toArray(String[]::new)).output();
+    String output = compose("run", "-T", "--no-deps", "db", "true").output();
     assertEquals(3, run(runtime, "ps", "--all", "--quiet").output().lines().count(), output);
     assertEquals(OK, runTask("monitor"));
     assertStopRemovesAllContainers("");
@@ -143,16 +140,112 @@ class RealEngineTest {
 
   @Test
   void runsNoContainerWithRestartPolicy() throws Exception {
-    writeServices("web: {%1$s, restart: always}");
+    writeServices("web: {%1$s, restart: always}, db: {%1$s, restart: on-failure}");
     OperationResult start = runTask("start");
-    if (run(runtime, "update", "--help").output().contains("--restart")) {
+    if (canRemovePolicies()) {
       assertEquals(OK, start);
-      String format = "{{.HostConfig.RestartPolicy.Name}}";
-      assertEquals("no", run(runtime, "inspect", "--format", format, containerOf("web")).output());
+      assertEquals(List.of("no", "no"), List.of(policyOf("web"), policyOf("db")));
     } else {
       assertTrue(start.reason().contains("the engine would restart"), start.toString());
       assertEquals(List.of(), runningServices());
     }
+  }
+
+  private boolean canRemovePolicies() throws Exception {
+    return !run(runtime, "--version").output().matches("podman version ([34]|5\\.[0-3])\\..*");
+  }
+
+  private String policyOf(String service) throws Exception {
+    String format = "{{.HostConfig.RestartPolicy.Name}}";
+    return run(runtime, "inspect", "--format", format, containerOf(service)).output();
+  }
+
+  @Test
+  void imageThatIsBuiltAtEachCallDoesNotBringThePolicyBack() throws Exception {
+    assumeTrue(canRemovePolicies() && isComposeCurrent(), "Compose 1 has no `pull_policy`");
+    Files.writeString(folder.resolve("Dockerfile"), "FROM busybox\nRUN date >/built\n");
+    writeServices(
+        "web: {build: {context: ., no_cache: true, network: host}, pull_policy: build,"
+            + " command: [sh, -c, 'trap exit TERM; sleep 600 & wait'], restart: always}");
+
+    assertEquals(OK, runTask("start"));
+
+    assertEquals("no", policyOf("web"));
+  }
+
+  private boolean isComposeCurrent() throws Exception {
+    return compose("version").output().contains("Docker Compose version");
+  }
+
+  @Test
+  void policyOfContainersThatWereStartedByHandIsFoundAndRemoved() throws Exception {
+    assumeTrue(canRemovePolicies());
+    writeServices("web: {%1$s, restart: on-failure}, db: {%1$s, restart: on-failure}");
+    assertEquals(0, compose("up", "--detach").exitCode());
+    assertEquals(runtime.equals("docker"), isStartedAtBoot());
+
+    String project = runtime.equals("docker") ? "shop" : "podman:shop";
+    assertEquals(
+        Optional.empty(), new ProjectPolicyRemover(List.of(programs), supervisor).remove(project));
+
+    assertEquals(List.of("no", "no"), List.of(policyOf("web"), policyOf("db")));
+    assertFalse(isStartedAtBoot());
+  }
+
+  @Test
+  void serviceWithoutReplicasNeedsNoContainer() throws Exception {
+    assumeTrue(runtime.equals("docker") || isComposeCurrent());
+    writeServices("web: {%1$s}, worker: {%1$s, deploy: {replicas: 0}}");
+    assertEquals(OK, runTask("start"));
+    assertEquals(OK, runTask("monitor"));
+
+    writeServices("web: {%1$s}, worker: {%1$s}");
+    assertEquals("service `worker` has no container", runTask("monitor").reason());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"~/%s", "${HOME}/..%s", "$PWD/..%s", "${DATA}"})
+  void mountThatDependsOnTheShellIsNamedWithThePathInUse(String source) throws Exception {
+    assumeTrue(!source.startsWith("~") || isComposeCurrent(), "others use the real home directory");
+    // Without these variables, each path is below the temporary directory.
+    String data = folder + "/data";
+    Files.writeString(folder.resolve(".env"), "# ~/old\nDATA=${HOME}/..%s\n".formatted(data));
+    Files.writeString(
+        folder.resolve("compose.yaml"),
+        """
+        services:
+          db: {%1$s, volumes: ["./fixed~:/data"]}
+          web: {%1$s, volumes: ["%2$s:/data"]}
+        """
+            .formatted(SLEEPER, source.formatted(data)));
+
+    List<Defect> defects = examineMounts();
+
+    assertEquals(OK, runTask("start"));
+    String used =
+        run(runtime, "inspect", "--format", "{{(index .Mounts 0).Source}}", containerOf("web"))
+            .output();
+    String line = source.equals("${DATA}") ? ".env, line 2" : "compose.yaml, line 3";
+    assertEquals(
+        List.of("the service `web` mounts %s at /data (%s/%s)".formatted(used, folder, line)),
+        defects.stream().map(Defect::reason).toList());
+  }
+
+  private List<Defect> examineMounts() {
+    return new MountExaminer(List.of(programs), InstantSource.system())
+        .examine(examinationCall(), supervisor, true)
+        .defects();
+  }
+
+  @Test
+  void restartPoliciesOfTheFileAreNamed() throws Exception {
+    writeServices("web: {%1$s, restart: unless-stopped}, db: {%1$s, restart: 'no'}");
+
+    assertEquals(
+        Optional.of(List.of("the service `web` has `restart: unless-stopped`")),
+        new ComposeAgent(List.of(programs), supervisor)
+            .findRestartPolicies(examinationCall())
+            .join());
   }
 
   @Test
@@ -200,18 +293,29 @@ class RealEngineTest {
     assertEquals("", run(runtime, "ps", "--all", "--quiet").output());
   }
 
+  private TimeLimitedProgram.Result compose(String... arguments) throws Exception {
+    boolean isProgram = Files.exists(programs.resolve(runtime + "-compose"));
+    List<String> command =
+        new ArrayList<>(isProgram ? List.of(runtime + "-compose") : List.of(runtime, "compose"));
+    command.addAll(List.of("-f", folder + "/compose.yaml", "-p", "shop"));
+    command.addAll(List.of(arguments));
+    return run(command.toArray(String[]::new));
+  }
+
   private Optional<Defect> examine() {
-    AgentCall call =
-        new AgentCall(
-            new AgentId("compose", null, "shop"),
-            "shop",
-            Task.VALIDATE_ALL,
-            Duration.ZERO,
-            TIMEOUT,
-            Map.of("project_directory", folder.toString(), "runtime", runtime),
-            Map.of());
     return new ComposeExaminer(List.of(programs), InstantSource.system())
-        .examine(call, supervisor, true);
+        .examine(examinationCall(), supervisor, true);
+  }
+
+  private AgentCall examinationCall() {
+    return new AgentCall(
+        new AgentId("compose", null, "shop"),
+        "shop",
+        Task.VALIDATE_ALL,
+        Duration.ZERO,
+        TIMEOUT,
+        Map.of("project_directory", folder.toString(), "runtime", runtime),
+        Map.of());
   }
 
   private void assertStopRemovesAllContainers(String services) throws Exception {

@@ -40,17 +40,19 @@ class RestartedProjectFinderTest {
   void findsProjectsThatDockerStartsAtBoot() throws IOException {
     new FakeDocker(folder)
         .setContainers(
-            "always running shop",
-            "always exited stopped",
-            "always created new",
-            "unless-stopped running kept",
-            "unless-stopped exited ended",
-            "no running drover",
-            "on-failure running failing",
-            "always running other");
+            "always running 0 shop",
+            "always exited 0 stopped",
+            "always created 0 new",
+            "unless-stopped running 0 kept",
+            "unless-stopped exited 0 ended",
+            "no running 0 drover",
+            "on-failure running 0 failing",
+            "on-failure exited 1 failed",
+            "on-failure exited 0 done",
+            "always running 0 other");
     assertEquals(
-        Optional.of(Set.of("shop", "stopped", "kept")),
-        find("shop", "stopped", "new", "kept", "ended", "drover", "failing"));
+        Optional.of(Set.of("shop", "stopped", "kept", "failing", "failed")),
+        find("shop", "stopped", "new", "kept", "ended", "drover", "failing", "failed", "done"));
   }
 
   @Test
@@ -58,7 +60,7 @@ class RestartedProjectFinderTest {
     FakeDocker engine =
         new FakeDocker(folder)
             .install(FakeDocker.Compose.PODMAN_COMPOSE)
-            .setContainers("always exited shop", "always created new", " running drover");
+            .setContainers("always exited 0 shop", "always created 0 new", " running 0 drover");
     assertEquals(
         Optional.of(Set.of("podman:shop", "podman:new")),
         find("podman:shop", "podman:new", "podman:drover"));

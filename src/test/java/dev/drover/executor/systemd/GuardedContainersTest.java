@@ -13,6 +13,7 @@ import dev.drover.model.task.Task;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +33,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag(TestLevel.SYSTEMD)
 class GuardedContainersTest {
   private static final OperationResult OK = OperationResult.exited(0);
+  private static final OperationResult NOT_RUNNING = OperationResult.exited(7);
+  private static final String RUNNING =
+      "docker ps --format '{{.Names}}' --filter 'name=^NAME(-|$)'";
   private static final String UP = "ExecStart=/usr/bin/docker-compose up -d";
   private static final String POLICY =
       "docker inspect -f '{{.HostConfig.RestartPolicy.Name}}' NAME";
@@ -53,10 +57,11 @@ class GuardedContainersTest {
   static void startEngines() throws Exception {
     runInside(Path.of("src/test/lab/bin/container-engines").toAbsolutePath().toString());
     agent =
-        new SystemdAgent(
-            SYSTEMD.busAddress(),
-            Duration.ofSeconds(20),
-            SYSTEMD.runDirectory().resolve("systemd/system"));
+        new SystemdAgent(SYSTEMD.busAddress(), Duration.ofSeconds(20), unitFolder(), unitFolder());
+  }
+
+  private static Path unitFolder() {
+    return SYSTEMD.runDirectory().resolve("systemd/system");
   }
 
   @AfterAll
@@ -101,18 +106,96 @@ class GuardedContainersTest {
   }
 
   @Test
-  void runningContainerIsCorrectedWithoutARestartAndAStrayIsReported() throws Exception {
+  void runningContainerIsCorrectedWithoutARestart() throws Exception {
     install(name, UP + " node");
-    install(name + "-twin", UP + " node");
     String process = "docker inspect -f '{{.State.Pid}}' NAME";
     String before = shell("systemctl start NAME; " + process);
     assertThat(shell(POLICY)).isEqualTo("always");
 
-    assertThat(guard(name + ".service", name + "-twin.service")).isEmpty();
+    assertThat(guard(name + ".service")).isEmpty();
 
     assertThat(shell(POLICY)).isEqualTo("no");
     assertThat(shell(process)).isEqualTo(before);
-    assertThat(guard(name + "-twin.service")).contains("is stopped, but its container");
+  }
+
+  @Test
+  void containerOfAStoppedUnitIsACopyThatIsNoticedAndStopped() throws Exception {
+    install(name, UP + " node");
+    assertThat(probe()).isEqualTo(NOT_RUNNING);
+    CompletableFuture<Boolean> noticed = new CompletableFuture<>();
+    agent.watch(name + ".service", () -> noticed.complete(true));
+
+    shell("cd /run/NAME; docker-compose up -d node side");
+    guard(name + ".service");
+
+    assertThat(noticed).isCompleted();
+    assertThat(shell(POLICY)).isEqualTo("no");
+    assertThat(probe().exitCode()).isZero();
+    assertThat(run(Task.MONITOR).reason()).endsWith("its container `%s` runs".formatted(name));
+    assertThat(run(Task.STOP)).isEqualTo(OK);
+    assertThat(shell(RUNNING)).isEqualTo(name + "-side");
+    assertThat(probe()).isEqualTo(NOT_RUNNING);
+  }
+
+  @Test
+  void containerOfAnotherResourceOrOfComposeRunIsNoCopy() throws Exception {
+    install(name, UP + " node");
+    install(name + "-twin", UP + " node");
+    writeGuard(name);
+    writeGuard(name + "-twin");
+
+    shell("cd /run/NAME; docker-compose run -d --name NAME-once node");
+    assertThat(probe()).isEqualTo(NOT_RUNNING);
+    shell("systemctl start NAME-twin");
+    assertThat(probe()).isEqualTo(NOT_RUNNING);
+    assertThat(run(Task.STOP)).isEqualTo(OK);
+
+    assertThat(shell(RUNNING).lines()).containsExactlyInAnyOrder(name, name + "-once");
+  }
+
+  @Test
+  void containerOfAUnitThatIsNoResourceIsACopy() throws Exception {
+    install(name, UP + " node");
+    install(name + "-old", UP + " node");
+    writeGuard(name);
+    shell("systemctl start NAME-old");
+
+    assertThat(probe().exitCode()).isZero();
+  }
+
+  @Test
+  void stopOfACopyFailsWithoutTheEnginesConfirmation() throws Exception {
+    install(name, UP + " node");
+    shell("cd /run/NAME; docker-compose up -d node");
+    assertThat(probe().exitCode()).isZero();
+    shell("echo invalid >/run/NAME/docker-compose.yml");
+
+    assertThat(run(Task.STOP, Duration.ZERO, Duration.ofSeconds(8)).reason())
+        .contains("has not confirmed that its container has ended");
+  }
+
+  @Test
+  void startFailsIfAPolicyRemainsAfterwards() throws Exception {
+    shell(
+        """
+        mkdir /etc/NAME
+        printf '#!/bin/sh\\n[ $1 = update ] || exec /usr/bin/docker "$@"\\n' >/etc/NAME/docker
+        chmod +x /etc/NAME/docker
+        """);
+    install(name, "Environment=PATH=/etc/NAME:/usr/bin", UP + " --force-recreate node");
+
+    assertThat(run(Task.START).reason()).contains("may have a restart policy", "still has one");
+  }
+
+  @Test
+  void restartPoliciesOfTheFileAreNamed() throws Exception {
+    install(name, UP + " node");
+    install(name + "-side", UP + " side");
+
+    assertThat(findPolicies(name)).hasValue(List.of("the service `node` has `restart: always`"));
+    assertThat(findPolicies(name + "-side")).hasValue(List.of());
+    shell("echo invalid >/run/NAME/docker-compose.yml");
+    assertThat(findPolicies(name)).isEmpty();
   }
 
   @ParameterizedTest
@@ -222,26 +305,45 @@ class GuardedContainersTest {
     shell("systemctl daemon-reload");
   }
 
+  private static void writeGuard(String unit) throws Exception {
+    Path folder = Files.createDirectories(unitFolder().resolve(unit + ".service.d"));
+    Files.writeString(folder.resolve(UnitGuards.FILE_NAME), "");
+  }
+
+  private Optional<List<String>> findPolicies(String unit) throws Exception {
+    AgentCall call = callOf(Task.VALIDATE_ALL, Duration.ZERO, Duration.ofMinutes(1));
+    return agent.findRestartPolicies(call, unit + ".service").get(2, TimeUnit.MINUTES);
+  }
+
+  private OperationResult probe() throws Exception {
+    return run(Task.MONITOR, Duration.ZERO, Duration.ofMinutes(1));
+  }
+
   private OperationResult run(Task task) throws Exception {
-    Duration interval = Duration.ofSeconds(task == Task.MONITOR ? 10 : 0);
+    return run(task, Duration.ofSeconds(task == Task.MONITOR ? 10 : 0), Duration.ofMinutes(1));
+  }
+
+  private OperationResult run(Task task, Duration interval, Duration timeout) throws Exception {
     CompletableFuture<AgentResult> result = new CompletableFuture<>();
-    agent.start(
-        new AgentCall(
-            new AgentId("systemd", null, name),
-            name,
-            task,
-            interval,
-            Duration.ofMinutes(1),
-            Map.of(),
-            Map.of(GuardedUnits.OPTION, "true")),
-        result::complete);
+    agent.start(callOf(task, interval, timeout), result::complete);
     return result.get(2, TimeUnit.MINUTES).operationResult();
   }
 
+  private AgentCall callOf(Task task, Duration interval, Duration timeout) {
+    return new AgentCall(
+        new AgentId("systemd", null, name),
+        name,
+        task,
+        interval,
+        timeout,
+        Map.of(),
+        Map.of(GuardedUnits.OPTION, "true"));
+  }
+
   private static String guard(String... guardedUnits) throws Exception {
-    CompletableFuture<Optional<String>> danger = new CompletableFuture<>();
-    agent.guardContainers(Set.of(guardedUnits), Runnable::run, danger::complete);
-    return danger.get(1, TimeUnit.MINUTES).orElse("");
+    CompletableFuture<GuardedContainers> found = new CompletableFuture<>();
+    agent.guardContainers(Set.of(guardedUnits), Runnable::run, found::complete);
+    return found.get(1, TimeUnit.MINUTES).danger().orElse("");
   }
 
   private String shell(String script) throws Exception {

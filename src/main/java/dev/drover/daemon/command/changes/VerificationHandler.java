@@ -182,11 +182,13 @@ public final class VerificationHandler {
     services.removeIf(service -> known.contains(service) && !newlySingle.contains(service));
     ObservationSurvey questions = new ObservationSurvey(survey.answeringNodes(after));
     questions.askAboutAgents(after, isWanted);
+    questions.askAboutComposeFiles(after, isWanted);
     questions.askAboutBoot(services);
     questions.askAboutReach(context.site());
     survey.ask(
         questions.questions(),
         request.requestedBy(),
+        questions.timeout(),
         answers ->
             onAnswered.accept(
                 each -> questions.evaluate(answers, each.configuration(), context.site())));

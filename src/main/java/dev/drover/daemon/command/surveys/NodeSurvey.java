@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 public final class NodeSurvey {
 
   /** Longer than a node needs to look for files in a few directories, or to run an agent. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** A question to one node. */
   public record Question(String node, MemberRequest request) {}

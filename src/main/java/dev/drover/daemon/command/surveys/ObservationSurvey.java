@@ -30,6 +30,7 @@ import dev.drover.protocol.MemberRequest.ReadMetadata;
 import dev.drover.protocol.TypedResults;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.verification.Observations;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,10 +45,13 @@ public final class ObservationSurvey {
   /** Beyond this limit, the checks say that they are incomplete. */
   private static final int MAX_QUESTIONS = 300;
 
+  private static final Duration COMPOSE_TIMEOUT = Duration.ofSeconds(15);
+
   private static final Set<String> UNIT_STANDARDS = Set.of("systemd", "service");
 
   private final List<String> nodes;
   private final List<Question> questions = new ArrayList<>();
+  private final ComposeFileSurvey composeFiles = new ComposeFileSurvey();
 
   /**
    * Creates a survey without questions.
@@ -105,6 +109,16 @@ public final class ObservationSurvey {
     }
   }
 
+  /** Adds the questions about the Compose files of the resources that have some agents. */
+  public void askAboutComposeFiles(Configuration configuration, Predicate<String> isWanted) {
+    composeFiles.ask(configuration, isWanted, nodes);
+  }
+
+  /** Returns how long the answers may take. Compose is slow to start. */
+  public Duration timeout() {
+    return composeFiles.questions().isEmpty() ? NodeSurvey.TIMEOUT : COMPOSE_TIMEOUT;
+  }
+
   private static Stream<Setting> secretFiles(Configuration configuration) {
     return ConfigurationSettings.list(configuration).stream()
         .filter(setting -> Secrets.isFileReference(setting.name(), setting.value()));
@@ -140,7 +154,7 @@ public final class ObservationSurvey {
    */
   public List<Question> questions() {
     Map<Class<?>, Integer> counts = new HashMap<>();
-    return questions.stream()
+    return Stream.concat(questions.stream(), composeFiles.questions().stream())
         .filter(
             each ->
                 each.request() instanceof FindMissingAgents
@@ -166,6 +180,7 @@ public final class ObservationSurvey {
         silentNodes.add(question.node());
       }
     }
+    composeFiles.evaluate(answers, configuration, collector);
     List<String> unreachable =
         configuration.nodes().stream()
             .map(NodeConfig::name)

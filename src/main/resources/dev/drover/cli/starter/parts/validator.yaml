@@ -9,7 +9,7 @@
     # A failure counts for an hour. After the third on a node, the service moves.
     failure-timeout: 1h
     %end
-    # On another node, it signs only after a block that was made this long after its end. The clocks must be more exact.
+    # On another node, it signs only after a block that was made this long after its end.
     x-drover-handover-margin: 5s
     # The follower's blocks count only while it has the database in this directory open.
     x-drover-data-directory: ${data-directory}

@@ -120,8 +120,14 @@ class WrongClockTest {
       assertThat(cluster.countCalls("start peer node2")).isZero();
       assertThat(PeerCluster.status(cluster))
           .contains("node2 had reported a block of " + date, "skip-wait");
-      cluster.succeed("skip-wait", Map.of("resource", "peer", "accept-double-signing", "true"));
+      assertThat(skipWaitOn("node1", cluster).text()).contains("waits on node2, not on node1");
+      assertThat(skipWaitOn("node2", cluster).succeeded()).isTrue();
       cluster.awaitRunning("peer", "node2");
     }
+  }
+
+  private static CommandResponse skipWaitOn(String node, ScriptedCluster cluster) {
+    return cluster.send(
+        "skip-wait", Map.of("resource", "peer", "accept-double-signing", "true", "node", node));
   }
 }

@@ -1,0 +1,70 @@
+package dev.drover.model.plan;
+
+import dev.drover.model.AgentId;
+import dev.drover.model.Role;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SettingSet;
+import dev.drover.model.fact.ExaminationKind;
+import dev.drover.model.signer.SignerConfig;
+import dev.drover.model.status.ExaminationSubject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists what each node examines in the Compose files of a configuration, whatever it runs. */
+public final class ComposeFileExaminations {
+  /** Keeps the examinations for a check apart from the recurring ones, which may be running. */
+  private static final String FOR_CHECK = "check";
+
+  private final Configuration configuration;
+
+  /** A container that comes back by itself is harmless if only a promotion lets it sign. */
+  private final Set<String> signersOnceStarted;
+
+  public ComposeFileExaminations(Configuration configuration) {
+    this.configuration = configuration;
+    signersOnceStarted =
+        SignerConfig.in(configuration).stream()
+            .filter(signer -> signer.role() == Role.STARTED)
+            .map(SignerConfig::resource)
+            .collect(Collectors.toSet());
+  }
+
+  /** Returns the recurring examinations of a primitive. */
+  public List<Examination> recurring(
+      String primitive, AgentId agent, Map<String, String> parameters) {
+    return list(primitive, agent, parameters, "");
+  }
+
+  /** Returns those of all primitives, for the checks of the configuration. */
+  public List<Examination> forChecks() {
+    return configuration.allResources().flatMap(this::forChecks).toList();
+  }
+
+  private Stream<Examination> forChecks(ResourceConfig resource) {
+    AgentId agent = resource.agent();
+    return agent == null
+        ? Stream.empty()
+        : list(resource.id(), agent, SettingSet.combine(resource.parameters()), FOR_CHECK).stream();
+  }
+
+  private List<Examination> list(
+      String primitive, AgentId agent, Map<String, String> parameters, String name) {
+    List<ExaminationKind> kinds = new ArrayList<>();
+    if (agent.isComposeProject()) {
+      kinds.add(ExaminationKind.MOUNTS);
+    }
+    if (signersOnceStarted.contains(primitive) && (agent.isComposeProject() || agent.mayBeUnit())) {
+      kinds.add(ExaminationKind.RESTART_POLICY);
+    }
+    Map<String, String> project = agent.isComposeProject() ? parameters : Map.of();
+    return kinds.stream()
+        .map(kind -> new ExaminationSubject(kind, primitive, name))
+        .map(subject -> new Examination(subject, agent, project, Map.of()))
+        .toList();
+  }
+}
