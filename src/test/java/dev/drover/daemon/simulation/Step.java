@@ -82,8 +82,6 @@ public record Step(
     FILL_DISK,
     /** Sets the wall clock ahead by the argument in seconds. */
     JUMP_CLOCK,
-    /** The same, but the clock is corrected at the end of the step. */
-    WRONG_CLOCK,
     /** Cuts all links of the node, and its path to the power switch. */
     ISOLATE,
     /** Separates the node and those in the argument from the others. All reach the power switch. */
@@ -129,6 +127,8 @@ public record Step(
     HALT_CHAIN,
     /** The node follows the chain 200 blocks behind, or as many as the argument says. */
     LAG,
+    /** Like {@link #JUMP_CLOCK}, but the clock is corrected at the end of the step. */
+    WRONG_CLOCK,
     /** The node reports the height 0. */
     LOSE_DATABASE,
     /** Stops the daemon in order, and then restarts the machine. */
