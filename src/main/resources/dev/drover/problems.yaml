@@ -172,6 +172,7 @@ Signers:
       A signer runs with a database outside `x-drover-data-directory`, which no
       follower keeps current. Correct the option. If the signer's own directory is
       wrong, first move it away, because that directory has its record of votes.
+      It then returns to that node only after a cleanup.
   database-unconfirmed:
     see: docs/validator.md
     text: |-

@@ -15,6 +15,25 @@
     - with: {InMaintenance: n2}
     - with: {LeftWithRunningServices: n2}
 
+"A managed signer that was started from outside without its handover is a foreign copy":
+  fires:
+    given:
+      - NoticedStart: [peer, n2]
+      - HistorySummary: {resource: peer, node: n2, role: STARTED}
+      - Signer: {resource: peer, role: STARTED}
+      - HandoverState: {resource: peer, node: n2}
+    concludes: [{ForeignCopy: [peer, n2]}]
+  silent:
+    - changed: {HistorySummary: {role: STOPPED}}
+    - changed: {Signer: {role: PROMOTED}}
+    - changed: {HandoverState: {signedLast: true}}
+    - changed: {HandoverState: {skipped: true}}
+    - changed: {HandoverState: {blockTimeMs: 1}}
+    - with: {HistorySummary: {resource: peer, node: n1, role: STARTED}}
+    - with: {AcceptedAsFound: peer}
+    - with: {InMaintenance: n2}
+    - with: {LeftWithRunningServices: n2}
+
 "A foreign copy is stopped":
   fires:
     given: [{ForeignCopy: [web, n2]}]

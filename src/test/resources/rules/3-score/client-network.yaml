@@ -89,7 +89,7 @@
       - CurrentTime: 1050
     concludes: [{Refuge: [peer, n1, n2]}]
   silent:
-    - with: [{Signer: {resource: peer, outermost: peer}}, {HandoverState: [peer, n2, false, false, 990000, 0, false]}]
+    - with: [{Signer: {resource: peer, outermost: peer}}, {HandoverState: [peer, n2, false, false, 990000, 0, false, 0]}]
     - changed: {LastLocation: [peer, STARTED, n2, 0]}
 
 "An evacuated service prefers its new node":

@@ -18,8 +18,8 @@
 "For the node that signed last, another node on which the handover is overdue is no place":
   fires:
     given:
-      - HandoverState: [peer, n1, true, true, 0, 0, false]
-      - HandoverState: [peer, n2, false, false, 10000, 0, false]
+      - HandoverState: [peer, n1, true, true, 0, 0, false, 0]
+      - HandoverState: [peer, n2, false, false, 10000, 0, false, 0]
       - CurrentTime: {seconds: 70}
     concludes: [{OverdueHandover: [peer, n2, n1]}]
   silent:

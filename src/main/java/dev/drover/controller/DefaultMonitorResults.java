@@ -5,6 +5,7 @@ import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.DefaultSettings;
 import dev.drover.model.config.FileDefaults;
+import dev.drover.model.guard.StrayContainer;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.DefaultMonitor;
 import dev.drover.model.status.InstanceName;
@@ -98,6 +99,7 @@ final class DefaultMonitorResults {
   private boolean isUnmistakable(PlannedOperation operation, OperationResult result) {
     AgentId agent = operation.entry().agent();
     return SignerConflict.isReportedBy(agent, result)
+        || StrayContainer.isReportedBy(result)
         || (!mayBeEndOfJob(agent, result) && hasStartedUnderDefaults(operation));
   }
 

@@ -10,6 +10,8 @@ import java.util.Set;
 public final class SignerChecks {
   private static final Set<String> IDS =
       Set.of(
+          "handover-attribute-shared",
+          "handover-margin-too-short",
           "signer-without-handover",
           "signer-without-key-check",
           "signer-without-data-directory",

@@ -8,6 +8,7 @@ import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.signer.DataDirectory;
 import dev.drover.model.signer.SignerConfig;
+import dev.drover.model.status.DatabaseMismatch;
 import dev.drover.model.status.DatabaseUse;
 import dev.drover.model.status.NodeState;
 import java.util.List;
@@ -33,6 +34,14 @@ public final class DatabaseProblems extends ProblemSearch {
 
   private void addNode(SignerConfig signer, NodeState node) {
     DatabaseUse.of(signer.resource(), node).ifPresent(use -> addSigner(signer, node, use));
+    DatabaseMismatch.findOfLastRun(signer, node)
+        .ifPresent(
+            cause ->
+                error(
+                    ProblemId.SIGNER_DATABASE_DIFFERS,
+                    signer.resource(),
+                    cause + ", so it cannot be handed over to that node",
+                    RemedyKind.CONFIRM_SIGNER_DATABASE.of(signer.resource(), node.name())));
     for (String follower : signer.followers()) {
       if (!follower.equals(signer.resource())) {
         DatabaseUse.of(follower, node)

@@ -78,18 +78,11 @@ public final class HandoverProblems extends ProblemSearch {
   private Optional<String> findWrongTime(HandoverWait wait) {
     ChainTimes times = recordOf(wait.resource()).chainTimes();
     SignerEnd end = times.latestEnd();
-    if (end == null || !Instant.ofEpochMilli(end.time()).equals(wait.endedAt())) {
-      return Optional.empty();
-    }
-    long now = observation.now().toEpochMilli();
-    // The leader's own clock may be the one that is behind.
-    long present =
-        times
-            .allSightings()
-            .filter(block -> !block.isFromFuture())
-            .mapToLong(block -> block.chainTimeAt(now))
-            .reduce(now, Math::max);
-    if (end.time() <= present + wait.margin().toMillis()) {
+    Instant endedAt = wait.endedAt();
+    long present = times.presentAt(observation.now().toEpochMilli());
+    if (end == null
+        || endedAt == null
+        || endedAt.toEpochMilli() <= present + wait.margin().toMillis()) {
       return Optional.empty();
     }
     BlockSighting block = end.block();

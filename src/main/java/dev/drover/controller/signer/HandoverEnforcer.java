@@ -83,6 +83,9 @@ public final class HandoverEnforcer {
     configuration = current.state().configuration();
     signers = SignerConfig.in(configuration);
     updatedState = null;
+    signers.stream()
+        .filter(signer -> before.stream().noneMatch(signer::hasSameDatabaseAs))
+        .forEach(new MisplacedSigners(current)::forget);
     change(
         (signer, record) -> {
           if (before.stream().noneMatch(old -> old.resource().equals(signer.resource()))) {
@@ -106,6 +109,7 @@ public final class HandoverEnforcer {
     if (current.state() == updatedState && now.equals(updateTime)) {
       return;
     }
+    signers.forEach(new MisplacedSigners(current)::update);
     updatedState = current.state();
     updateTime = now;
     change((signer, record) -> updated(record, signer, now), now);

@@ -14,6 +14,7 @@ import dev.drover.model.signer.SignerRecord;
 import dev.drover.model.signer.SignerRecord.Presence;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.DatabaseMismatch;
 import dev.drover.model.status.NameList;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
@@ -348,7 +349,9 @@ public final class SignerRecords {
     if (reported != null) {
       return reports.isInFuture(node, reported) ? null : reported;
     }
-    return node.belongsToCluster() && record.hasNewBlock(node.name(), signer.marginMs())
+    return node.belongsToCluster()
+            && record.hasNewBlock(node.name(), signer.marginMs())
+            && !DatabaseMismatch.showsOtherDatabase(signer, node)
         ? record.blockTimes().get(node.name())
         : null;
   }

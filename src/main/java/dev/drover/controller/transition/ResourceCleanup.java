@@ -4,9 +4,14 @@ import dev.drover.model.SessionState;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.RemoteNodes;
+import dev.drover.model.signer.SignerConfig;
+import dev.drover.model.signer.SignerRecord;
+import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.DoubleRuns;
 import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.NameList;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OcfExitCode;
@@ -18,7 +23,9 @@ import dev.drover.state.NodeDraft;
 import dev.drover.state.StatusDraft;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -79,8 +86,22 @@ public final class ResourceCleanup {
     return status -> {
       nodes.forEach(node -> forget(status.node(node), historyNames, migrating, kept));
       status.updateMemory(memory -> SignerConflict.removeFrom(memory, isResolved));
+      status.updateMemory(memory -> withoutEndedTrials(memory, state, historyNames));
       status.updateMemory(memory -> DoubleRuns.removeFrom(memory, historyNames));
     };
+  }
+
+  /** Lets an overdue signer try the other nodes again, which may have been repaired. */
+  private static ClusterMemory withoutEndedTrials(
+      ClusterMemory memory, ClusterState state, Set<String> historyNames) {
+    Map<String, SignerRecord> records = new TreeMap<>(memory.signerRecords());
+    for (SignerConfig signer : SignerConfig.in(state.configuration())) {
+      if (historyNames.contains(signer.resource())
+          || signer.followers().stream().anyMatch(historyNames::contains)) {
+        records.computeIfPresent(signer.resource(), (name, record) -> record.withoutEndedTrials());
+      }
+    }
+    return memory.withSigners(records);
   }
 
   private static boolean wasRemoved(ResourceHistory history, NodeState node, ClusterState state) {
@@ -105,6 +126,10 @@ public final class ResourceCleanup {
     for (String name : historyNames) {
       ClusterActionEffects.clearFailures(node, name);
       node.attributes().remove(CheckConfig.FAILED_AT + name);
+      NameList misplaced = node.get(NodeFlag.MISPLACED_SIGNERS);
+      if (misplaced != null) {
+        node.set(NodeFlag.MISPLACED_SIGNERS, misplaced.with(InstanceName.primitiveOf(name), false));
+      }
       if (migrating.contains(name) || kept.contains(new Instance(name, node.name()))) {
         // A monitor reports only changes, so one that has failed must begin again.
         node.operations(name).stream()

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>With a restart policy, the engine would start the containers after this machine was fenced,
  * although the project may then run on another node. So this class creates the containers, disables
- * their restart policies, and then starts them. The start fails if one has a policy all the same.
+ * their restart policies, and then starts them. The start fails if one keeps a policy.
  */
 final class ProjectStart {
   private static final Executor AFTER_POLL_INTERVAL =
@@ -99,6 +99,7 @@ final class ProjectStart {
     }
   }
 
+  /** Another resource of the project may just have created its containers. */
   private void confirmNoPolicy(Runnable next) {
     ComposeContainer.list(
         operation,
@@ -107,14 +108,23 @@ final class ProjectStart {
           if (names.isEmpty()) {
             next.run();
           } else {
-            removePolicies(
-                containers,
-                () ->
-                    failForPolicy(
-                        "container `%s` has started with a restart policy"
-                            .formatted(names.get(0))));
+            removePolicies(containers, () -> confirmRemoval(names, next));
           }
         },
+        operation::fail);
+  }
+
+  private void confirmRemoval(List<String> names, Runnable next) {
+    ComposeContainer.list(
+        operation,
+        containers ->
+            namesWithPolicy(containers).stream()
+                .filter(names::contains)
+                .findFirst()
+                .ifPresentOrElse(
+                    name ->
+                        failForPolicy("container `%s` keeps its restart policy".formatted(name)),
+                    next),
         operation::fail);
   }
 

@@ -30,7 +30,7 @@ public final class LocalStartGuards implements StartGuards {
   private final ContainerWatch containers;
   private final Executor thread;
 
-  /** Counts the calls of {@link #replaceAll}, whose rounds may end in another order. */
+  /** Counts the requests, whose rounds may end in another order. */
   private long latestRequest;
 
   /**
@@ -44,6 +44,17 @@ public final class LocalStartGuards implements StartGuards {
     this.projectPolicies = new ProjectPolicyRemover(ComposeAgent.DEFAULT_FOLDERS, programs);
     this.containers = new ContainerWatch(projectPolicies, thread);
     this.thread = thread;
+    thread.execute(this::watchGuardedUnits);
+  }
+
+  /** A node that has no leader gets no request, but still has the guards of an earlier one. */
+  private void watchGuardedUnits() {
+    try {
+      Set<String> units = SystemdAgent.isAvailable() ? Set.copyOf(unitGuards.list()) : Set.of();
+      var unused = guardAndWatchContainers(Map.of(), units);
+    } catch (IOException unreadable) {
+      // The next request reports that.
+    }
   }
 
   @Override
@@ -69,23 +80,39 @@ public final class LocalStartGuards implements StartGuards {
     boolean hasSystemd = SystemdAgent.isAvailable();
     Map<String, Guard> units = hasSystemd ? unitsOf(resources) : Map.of();
     Optional<String> ofUnits = hasSystemd ? guardUnits(units) : Optional.empty();
+    var unused =
+        guardAndWatchContainers(resources, units.keySet())
+            .thenAccept(found -> whenEnded.accept(ofUnits.or(found::danger)));
+  }
+
+  /** Runs a round now, and again after each change as long as any service has containers. */
+  private CompletableFuture<GuardedContainers> guardAndWatchContainers(
+      Map<String, GuardedService> resources, Set<String> units) {
     boolean hasProjects =
         resources.values().stream().anyMatch(each -> each.agent().isComposeProject());
-    Supplier<CompletableFuture<GuardedContainers>> round =
-        () -> guardContainers(resources, units.keySet());
+    Supplier<CompletableFuture<GuardedContainers>> round = () -> guardContainers(resources, units);
     long number = ++latestRequest;
-    containers.handleWith(round::get);
-    var unused =
-        round
-            .get()
-            .thenAcceptAsync(
-                found -> {
-                  if (number == latestRequest && !hasProjects && !found.areStarted()) {
-                    containers.handleWith(null);
-                  }
-                  whenEnded.accept(ofUnits.or(found::danger));
-                },
-                thread);
+    containers.handleWith(() -> repeatAfterFailure(round));
+    return round
+        .get()
+        .whenCompleteAsync(
+            (found, failure) -> {
+              if (number == latestRequest && !hasProjects && !found.areStarted()) {
+                containers.handleWith(null);
+              }
+            },
+            thread);
+  }
+
+  /** A query may time out on a busy machine, and the watch reports a change only once. */
+  private CompletableFuture<?> repeatAfterFailure(
+      Supplier<CompletableFuture<GuardedContainers>> round) {
+    return round
+        .get()
+        .thenComposeAsync(
+            found ->
+                found.danger().isEmpty() ? CompletableFuture.completedFuture(found) : round.get(),
+            thread);
   }
 
   private Map<String, Guard> unitsOf(Map<String, GuardedService> resources) {

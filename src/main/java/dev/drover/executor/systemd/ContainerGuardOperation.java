@@ -100,12 +100,8 @@ final class ContainerGuardOperation extends UnitOperation {
   private CompletableFuture<?> reportStrays(
       List<Launched> all, SystemdConnection connection, ServiceState service) {
     boolean isStopped = service.status().isInactive() || service.status().isFailed();
-    if (!isStopped || all.stream().flatMap(Launched::running).findAny().isEmpty()) {
-      return CompletableFuture.completedFuture(null);
-    }
     return new StrayContainers(this, connection, service)
-        .find()
-        .exceptionally(unknown -> List.of())
+        .findAmong(isStopped ? all : List.of())
         .thenAccept(
             strays -> {
               if (!strays.isEmpty()) {

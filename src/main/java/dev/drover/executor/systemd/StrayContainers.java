@@ -8,6 +8,7 @@ import dev.drover.executor.container.ContainerClient;
 import dev.drover.executor.container.ContainerProcesses;
 import dev.drover.executor.systemd.UnitLaunches.Launched;
 import dev.drover.executor.tools.AgentTools;
+import dev.drover.model.guard.StrayContainer;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class StrayContainers {
   /** An engine that hangs must not hold up a probe or a stop for all of its timeout. */
-  private static final long MAX_SEARCH_MILLIS = 15_000;
+  private static final long MAX_LISTING_MILLIS = 15_000;
 
   private final UnitOperation operation;
   private final SystemdConnection connection;
@@ -38,36 +39,42 @@ final class StrayContainers {
   }
 
   /**
-   * Finds them. The files of a stopped unit may be missing, so a query that fails finds none.
+   * Finds them. The files of a stopped unit may be missing, so a listing that fails finds none but
+   * those of the previous search.
    *
-   * @return fails if a query does, and the previous search has found some
+   * @return fails if a container was seen running, and it is unknown whether it is one of them
    */
   CompletableFuture<List<Launched>> find() {
-    Set<String> unitsWithStrays = operation.shared.unitsWithStrays();
     if (!operation.mayBeGuarded()
         || !UnitLaunches.existIn(service)
         || !ContainerProcesses.exist("docker")) {
-      unitsWithStrays.remove(operation.unit);
-      return completedFuture(List.of());
+      return findAmong(List.of());
     }
-    long limit = Math.min(MAX_SEARCH_MILLIS, operation.remainingTime().toMillis() * 3 / 4);
-    return search()
+    long limit = Math.min(MAX_LISTING_MILLIS, operation.remainingTime().toMillis() / 2);
+    return launches
+        .list()
         .orTimeout(limit, TimeUnit.MILLISECONDS)
-        .thenApply(
-            strays -> {
-              if (strays.isEmpty()) {
-                unitsWithStrays.remove(operation.unit);
-              } else {
-                unitsWithStrays.add(operation.unit);
-              }
-              return strays;
-            })
-        .exceptionallyComposeAsync(
-            failure ->
-                unitsWithStrays.contains(operation.unit)
-                    ? CompletableFuture.failedFuture(failure)
-                    : completedFuture(List.of()),
-            operation.shared.agentThread());
+        .exceptionallyComposeAsync(failure -> listKnown(), operation.shared.agentThread())
+        .thenCompose(this::findAmong);
+  }
+
+  private CompletableFuture<List<Launched>> listKnown() {
+    return launches.refresh(operation.shared.strays().getOrDefault(operation.unit, List.of()));
+  }
+
+  /** Finds them in a list of the unit's containers. */
+  CompletableFuture<List<Launched>> findAmong(List<Launched> listed) {
+    boolean isAnyRunning = listed.stream().flatMap(Launched::running).findAny().isPresent();
+    CompletableFuture<List<Launched>> found =
+        isAnyRunning ? selectStrays(listed) : completedFuture(List.of());
+    return found.thenApply(
+        strays -> {
+          operation
+              .shared
+              .strays()
+              .compute(operation.unit, (unit, old) -> strays.isEmpty() ? null : strays);
+          return strays;
+        });
   }
 
   /** Removes their restart policies, and stops them. Only the next search shows the result. */
@@ -80,8 +87,7 @@ final class StrayContainers {
 
   /** Describes the result of {@link #find}, which is not empty. */
   String describe(List<Launched> strays) {
-    return "`%s` is stopped, but its container `%s` runs"
-        .formatted(operation.unit, strays.get(0).containers().get(0).name());
+    return StrayContainer.describe(operation.unit, strays.get(0).containers().get(0).name());
   }
 
   /** Describes a failure of {@link #find}. */
@@ -90,9 +96,9 @@ final class StrayContainers {
         .formatted(operation.unit);
   }
 
-  private CompletableFuture<List<Launched>> search() {
+  private CompletableFuture<List<Launched>> selectStrays(List<Launched> listed) {
     return launches
-        .listOfLastCommand()
+        .selectOfLastCommand(listed)
         .thenApply(all -> UnitLaunches.select(all, StrayContainers::isUnclaimedPartOfService))
         .thenCompose(
             running -> running.isEmpty() ? completedFuture(running) : withoutOwned(running));
@@ -152,10 +158,19 @@ final class StrayContainers {
     return previous.thenApplyAsync(done -> ids, operation.shared.agentThread());
   }
 
+  /**
+   * A query also fails if a container is removed just then. A unit whose queries keep failing owns
+   * nothing, or it could shield a second signer.
+   */
   private CompletableFuture<List<String>> findContainersOf(ServiceState other) {
-    return mayBeResource(other)
-        ? new UnitQueries(operation, connection, other).findContainers()
-        : completedFuture(List.of());
+    if (!mayBeResource(other)) {
+      return completedFuture(List.of());
+    }
+    UnitQueries queries = new UnitQueries(operation, connection, other);
+    return queries
+        .findContainers()
+        .exceptionallyCompose(first -> queries.findContainers())
+        .exceptionallyCompose(second -> queries.findContainers());
   }
 
   /** Until the guards are written, nothing shows which units are resources. */

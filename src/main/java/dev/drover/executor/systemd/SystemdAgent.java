@@ -15,6 +15,7 @@ import dev.drover.model.task.TaskName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -112,7 +113,7 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
             restarts,
             new UnitRuns(dropIns),
             new ContainerMonitor(),
-            new HashSet<>(),
+            new HashMap<>(),
             this,
             runningOperations::remove);
   }

@@ -45,7 +45,7 @@ final class UmbrellaWatch {
             .scheduleWithFixedDelay(
                 this::listMembers, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     // They may have been found since the last operation of the unit has looked.
-    if (shared.unitsWithStrays().contains(unit)) {
+    if (shared.strays().containsKey(unit)) {
       report();
     }
   }

@@ -9,7 +9,6 @@ import dev.drover.executor.container.ContainerLaunch.Policy;
 import dev.drover.executor.container.ContainerSearch;
 import dev.drover.executor.container.RestartPolicies;
 import dev.drover.format.ComposeFile;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,6 +47,10 @@ final class UnitLaunches {
       return file == null
           ? Stream.empty()
           : file.describeRestartPolicies(launch.services()).stream();
+    }
+
+    boolean usesPodman() {
+      return launch.client().engine().stream().anyMatch(word -> word.matches("(.*/)?podman"));
     }
 
     /** Checks whether the launch may replace a container that was prepared without its policy. */
@@ -147,12 +150,15 @@ final class UnitLaunches {
   }
 
   /**
-   * Lists the containers of the command that runs the service itself. An earlier command may start
+   * Selects the launches of the command that runs the service itself. An earlier command may start
    * a dependency that should outlast the unit.
    */
-  CompletableFuture<List<Launched>> listOfLastCommand() {
+  CompletableFuture<List<Launched>> selectOfLastCommand(List<Launched> all) {
     return resolve(this::findInLastCommand)
-        .thenCompose(launches -> inTurn(launches, each -> readFile(each).thenCompose(this::list)));
+        .thenApply(last -> last.stream().map(ContainerLaunch::client).toList())
+        .thenApply(
+            clients ->
+                all.stream().filter(each -> clients.contains(each.launch.client())).toList());
   }
 
   private List<ContainerLaunch> findInLastCommand(
@@ -178,20 +184,13 @@ final class UnitLaunches {
             .toArray(CompletableFuture<?>[]::new));
   }
 
-  /** Removes the policies of all containers, and fails unless the engine then shows none. */
-  CompletableFuture<?> confirmNoPolicy() {
+  /** Removes the policies of all containers, and returns those that still have one. */
+  CompletableFuture<List<Launched>> findRemainingPolicies() {
     return list()
         .thenApply(UnitLaunches::selectWithPolicy)
-        .thenCompose(this::removePolicies)
+        .thenCompose(all -> removePolicies(all).exceptionally(shownByRefresh -> all))
         .thenCompose(this::refresh)
-        .thenApply(UnitLaunches::selectWithPolicy)
-        .thenCompose(
-            left ->
-                left.isEmpty()
-                    ? completedFuture(null)
-                    : CompletableFuture.failedFuture(
-                        new IOException(
-                            "`%s` still has one".formatted(left.get(0).containers.get(0).name()))));
+        .thenApply(UnitLaunches::selectWithPolicy);
   }
 
   private static List<Launched> selectWithPolicy(List<Launched> all) {

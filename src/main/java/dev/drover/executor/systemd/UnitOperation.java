@@ -3,6 +3,7 @@ package dev.drover.executor.systemd;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.systemd.UnitLaunches.Launched;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.config.StopWaiver;
@@ -14,9 +15,9 @@ import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.status.OcfExitCode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -64,7 +65,7 @@ abstract class UnitOperation {
    * The objects that all operations of an agent share.
    *
    * @param reconnectTimeout how long the bus may be unreachable before an operation fails
-   * @param unitsWithStrays those for which the latest search has found {@link StrayContainers}
+   * @param strays the {@link StrayContainers} that the latest search has found, by their unit
    * @param agent runs operations on other units
    * @param removeOperation is called once for each operation, before its result is reported
    */
@@ -79,7 +80,7 @@ abstract class UnitOperation {
       OperatorRestarts restarts,
       UnitRuns runs,
       ContainerMonitor containers,
-      Set<String> unitsWithStrays,
+      Map<String, List<Launched>> strays,
       ResourceAgent agent,
       Consumer<UnitOperation> removeOperation) {}
 

@@ -3,8 +3,10 @@ package dev.drover.executor.systemd;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.systemd.SystemdConnection.UnitJobType;
+import dev.drover.executor.systemd.UnitLaunches.Launched;
 import dev.drover.model.guard.StartGuard;
 import dev.drover.model.status.OcfExitCode;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +75,7 @@ final class UnitStartOperation extends UnitJobOperation {
 
   private void queueStart(SystemdConnection connection) {
     shared.permits().grant(unit);
-    shared.unitsWithStrays().remove(unit);
+    shared.strays().remove(unit);
     shared.runs().prepareStart(unit);
     referrer = connection;
     connection.keepUnit(unit);
@@ -149,29 +151,44 @@ final class UnitStartOperation extends UnitJobOperation {
     }
   }
 
-  /** The unit's commands may have replaced the containers. */
+  /**
+   * The unit's commands may have replaced the containers. Under the default guard, {@link
+   * ContainerGuards} only reports an engine that does not answer, and Podman, whose policies have
+   * no effect without its unit for restarts.
+   */
   private void confirmNoPolicy(UnitLaunches launches, int attempts) {
-    // `ContainerGuards` reports a policy that remains under the default guard.
-    boolean isRequired = !hasGuard(StartGuard.DEFAULT);
+    boolean isStrict = !hasGuard(StartGuard.DEFAULT);
     Runnable succeed = () -> finishWithExitCode(OcfExitCode.OK, "");
-    if (!isRequired) {
+    if (!isStrict) {
       schedule(remainingTime().toMillis() / 2, succeed);
     }
     noteProgress("its engine has not confirmed that its containers have no restart policy");
     handleOnAgentThread(
-        launches.confirmNoPolicy(),
-        (done, cause) -> {
-          if (cause == null || !isRequired) {
+        launches.findRemainingPolicies(),
+        (remaining, cause) -> {
+          Optional<String> problem =
+              cause == null
+                  ? describeRemaining(remaining, isStrict)
+                  : Optional.of(SystemdConnection.errorMessage(cause)).filter(any -> isStrict);
+          if (problem.isEmpty()) {
             succeed.run();
           } else if (attempts > 1) {
             schedule(RETRY_MILLIS, () -> confirmNoPolicy(launches, attempts - 1));
           } else {
             String reason =
                 "`%s` has started, but its containers may have a restart policy: %s"
-                    .formatted(unit, SystemdConnection.errorMessage(cause));
+                    .formatted(unit, problem.get());
             finish(AgentResult.error(reason, elapsed()));
           }
         });
+  }
+
+  private static Optional<String> describeRemaining(List<Launched> remaining, boolean isStrict) {
+    return remaining.stream()
+        .filter(each -> isStrict || !each.usesPodman())
+        .flatMap(each -> each.containers().stream())
+        .map(each -> "`%s` still has one; set `restart: \"no\"`".formatted(each.name()))
+        .findFirst();
   }
 
   private String describeSkip(String condition) {

@@ -331,7 +331,7 @@ final class UnitStopOperation extends UnitJobOperation {
   }
 
   private void confirmStop(SystemdConnection connection, ServiceState service) {
-    shared.unitsWithStrays().remove(unit);
+    shared.strays().remove(unit);
     shared.runs().confirmStop(unit, service);
     if (shared.dropIns().removeServiceSettings(unit)) {
       connection.reloadUnitFiles().exceptionally(ignored -> null);

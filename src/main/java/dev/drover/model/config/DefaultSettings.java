@@ -85,6 +85,11 @@ public final class DefaultSettings {
     }
     if (!SettingSet.combine(configuration.operationDefaults()).containsKey(ON_FAIL)) {
       configuration.resources().stream()
+          .map(
+              outermost ->
+                  outermost.selfAndDescendants().filter(DefaultSettings::runsService).toList())
+          .filter(primitives -> primitives.size() == 1)
+          .map(primitives -> primitives.get(0))
           .filter(each -> sidecars.contains(each.id()) && !search.isStopAwaited(each))
           .forEach(each -> blockingStops.add(each.id()));
     }

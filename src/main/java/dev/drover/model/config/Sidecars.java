@@ -127,7 +127,10 @@ final class Sidecars {
     return found;
   }
 
-  /** Whether another resource could have to wait for the stop of an outermost primitive. */
+  /**
+   * Whether another resource could have to wait for the stop of a primitive that is in no group
+   * with others.
+   */
   boolean isStopAwaited(ResourceConfig primitive) {
     Set<String> own = Set.of(primitive.id());
     return !primitive.utilization().isEmpty()

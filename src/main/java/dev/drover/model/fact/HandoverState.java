@@ -15,6 +15,8 @@ import dev.drover.model.contract.Stage;
  *     if the node has rebooted after it signed, its own end and the reboot count too
  * @param blockTimeMs the time of the node's newest block, likewise; 0 without a report that counts
  * @param skipped whether an operator has ended the wait on this node
+ * @param leaderBehindMs how far the leader's clock is behind the chain's, if that exceeds the
+ *     margin; otherwise 0
  */
 @InputFact(from = Stage.ASSESS)
 public record HandoverState(
@@ -24,13 +26,17 @@ public record HandoverState(
     boolean claimedElsewhere,
     long awaitedTimeMs,
     long blockTimeMs,
-    boolean skipped) {
+    boolean skipped,
+    long leaderBehindMs) {
 
   /** How many seconds after the awaited time a wait is overdue. */
   public static final long OVERDUE_SECONDS = 60;
 
-  /** The time from which a wait on this node is overdue, in seconds since 1970. */
+  /**
+   * The time from which a wait on this node is overdue, in seconds since 1970 on the leader's
+   * clock.
+   */
   public long overdueAt() {
-    return (awaitedTimeMs + 999) / 1000 + OVERDUE_SECONDS;
+    return (awaitedTimeMs - leaderBehindMs + 999) / 1000 + OVERDUE_SECONDS;
   }
 }

@@ -69,6 +69,16 @@ public record ChainTimes(
     return clocks.keySet().stream().max(Comparator.comparingLong(this::offsetOf));
   }
 
+  /**
+   * Returns the chain's present time, as far as the blocks show that the leader's clock is slow.
+   */
+  public long presentAt(long now) {
+    return allSightings()
+        .filter(block -> !block.isFromFuture())
+        .mapToLong(block -> block.chainTimeAt(now))
+        .reduce(now, Math::max);
+  }
+
   /** Returns the latest report of a node. */
   public Optional<BlockSighting> findLatest(String node) {
     return sightings.getOrDefault(node, List.of()).stream().reduce((earlier, later) -> later);

@@ -231,6 +231,13 @@ public record SignerRecord(
         unknownUntil, owner, presences, ends, blockTimes, skippedOn, reboots, times, all);
   }
 
+  /** Returns a copy that has only the present trial. */
+  public SignerRecord withoutEndedTrials() {
+    Map<String, FollowerTrial> present = new TreeMap<>(followerTrials());
+    present.values().removeIf(trial -> !trial.isCurrent());
+    return withTrials(present);
+  }
+
   /** Converts what counts on the leader's clock to a clock that is further ahead. */
   public SignerRecord shiftedBy(long millis) {
     if (millis == 0) {

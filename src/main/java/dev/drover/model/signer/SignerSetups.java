@@ -28,6 +28,14 @@ public final class SignerSetups {
   private static final Pattern COMPANION_WORD =
       Pattern.compile("exporter|metrics|monitor|proxy|follower|citizen|\\.mount");
 
+  private static final List<String> SIGNER_OPTIONS =
+      List.of(
+          SignerOptions.OTHER_SIGNER_EXIT_CODES,
+          SignerOptions.DATA_DIRECTORY,
+          SignerOptions.REMOTE_SIGNER,
+          SignerOptions.WATERMARK_PROGRAM,
+          ValidatorKey.ADDRESS);
+
   private SignerSetups() {}
 
   /** Returns one fact for each signer. */
@@ -84,7 +92,7 @@ public final class SignerSetups {
     }
     String words = (resource.id() + " " + agent.type()).toLowerCase(Locale.ROOT);
     boolean looksLikeSigner =
-        options.containsKey(SignerOptions.OTHER_SIGNER_EXIT_CODES)
+        SIGNER_OPTIONS.stream().anyMatch(options::containsKey)
             || (SIGNER_WORD.matcher(words).find() && !COMPANION_WORD.matcher(words).find());
     return looksLikeSigner && canSign(resource.id(), agent)
         ? Stream.of(resource.id())

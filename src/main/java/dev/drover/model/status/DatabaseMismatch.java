@@ -15,7 +15,30 @@ public final class DatabaseMismatch {
     if (signer.dataDirectory().isEmpty()) {
       return Optional.empty();
     }
-    return findOfFollower(signer, node).or(() -> findOfIdleSigner(signer, node));
+    return findOfFollower(signer, node)
+        .or(() -> findOfIdleSigner(signer, node))
+        .or(() -> findOfLastRun(signer, node));
+  }
+
+  /** Whether one of the clients uses another database. A follower that stops has none open. */
+  public static boolean showsOtherDatabase(SignerConfig signer, NodeState node) {
+    boolean isFollowerElsewhere =
+        signer.followers().stream()
+            .flatMap(follower -> DatabaseUse.of(follower, node).stream())
+            .anyMatch(use -> use.kind() == DatabaseUse.Kind.ELSEWHERE);
+    return !signer.dataDirectory().isEmpty()
+        && (isFollowerElsewhere
+            || findOfIdleSigner(signer, node).or(() -> findOfLastRun(signer, node)).isPresent());
+  }
+
+  /** Returns the cause if the signer used another database before it ended on a node. */
+  public static Optional<String> findOfLastRun(SignerConfig signer, NodeState node) {
+    return node.get(NodeFlag.MISPLACED_SIGNERS, NameList.NONE).contains(signer.resource())
+            && node.claims(signer.resource()::equals).isEmpty()
+        ? Optional.of(
+            "%s did not use the database in %s when it last ran on %s"
+                .formatted(signer.resource(), signer.dataDirectory(), node.name()))
+        : Optional.empty();
   }
 
   /** Returns the causes for a signer, by the name of the node. */

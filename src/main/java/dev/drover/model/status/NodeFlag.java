@@ -165,6 +165,9 @@ public record NodeFlag<T>(
   /** The same for followers. */
   public static final NodeFlag<ReportedKeys> FOLLOWER_KEYS = keys("follower-keys");
 
+  /** The flag with the signers that had another database open when they last ran on the node. */
+  public static final NodeFlag<NameList> MISPLACED_SIGNERS = names("misplaced-signers");
+
   /** The flag with the faults that the node's examinations have found. */
   public static final NodeFlag<List<ExaminationFault>> FAILED_EXAMINATIONS =
       new NodeFlag<>("failed-examinations", ExaminationFault::parse, ExaminationFault::toFlag);

@@ -76,6 +76,7 @@ public final class HandoverFacts {
 
   private HandoverState stateOn(NodeTable.NodeEntry node, SignerConfig signer) {
     SignerRecord record = recordOf(signer);
+    long behindMs = record.chainTimes().presentAt(now.toEpochMilli()) - now.toEpochMilli();
     return new HandoverState(
         signer.resource(),
         node.id(),
@@ -83,7 +84,8 @@ public final class HandoverFacts {
         !record.holdersBesides(node.name()).isEmpty(),
         record.unrecalledUntil(node.name()) + signer.marginMs(),
         record.blockTimes().getOrDefault(node.name(), 0L),
-        node.name().equals(record.skippedOn()));
+        node.name().equals(record.skippedOn()),
+        behindMs > signer.marginMs() ? behindMs : 0);
   }
 
   private List<TriedFollower> describeTrials(SignerConfig signer) {

@@ -154,11 +154,9 @@ class ComposeAgentTest {
 
   @Test
   void failsStartIfAContainerHasAPolicyAfterwards() throws IOException {
-    docker.before(" --detach ", "sed -i 's/|created||||web/|created||always||web/' containers");
-    docker.createContainers("/a|created||||web");
+    docker.createContainers("/a|created||always||web").before(" update ", "exit 0");
 
-    assertThat(runTask("start").reason()).startsWith("container `a` has started with a restart");
-    assertThat(changes()).endsWith("docker update --restart=no a");
+    assertThat(runTask("start").reason()).startsWith("container `a` keeps its restart policy");
   }
 
   @ParameterizedTest

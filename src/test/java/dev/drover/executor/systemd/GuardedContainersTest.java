@@ -164,14 +164,15 @@ class GuardedContainersTest {
   }
 
   @Test
-  void stopOfACopyFailsWithoutTheEnginesConfirmation() throws Exception {
-    install(name, UP + " node");
+  void copyOfAnAttachedUnitIsStoppedEvenWithoutItsFile() throws Exception {
+    install(name, "Type=simple", "RemainAfterExit=no", "ExecStart=/usr/bin/docker-compose up node");
     shell("cd /run/NAME; docker-compose up -d node");
     assertThat(probe().exitCode()).isZero();
-    shell("echo invalid >/run/NAME/docker-compose.yml");
+    shell("rm /run/NAME/docker-compose.yml");
 
-    assertThat(run(Task.STOP, Duration.ZERO, Duration.ofSeconds(8)).reason())
-        .contains("has not confirmed that its container has ended");
+    assertThat(run(Task.STOP)).isEqualTo(OK);
+
+    assertThat(shell(RUNNING)).isEmpty();
   }
 
   @Test

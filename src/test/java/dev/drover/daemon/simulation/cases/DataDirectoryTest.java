@@ -13,6 +13,7 @@ import dev.drover.model.fact.ExaminationKind;
 import dev.drover.model.plan.ExaminationResult;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.time.Duration;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -126,6 +127,25 @@ class DataDirectoryTest {
 
     assertThat(pair.status()).contains("validator on " + active + " has its database in /srv/copy");
     assertThat(cluster.countCalls("stop")).isEqualTo(stops);
+  }
+
+  @Test
+  void signerReturnsToItsOtherDirectoryOnlyAfterACleanup() throws InputException {
+    start(STARTER.text());
+    pair.databaseOn(active).moveSigner(cluster.simulation.chain);
+    cluster.runFor(PAUSE);
+    cluster.cutPower(active).run();
+    cluster.await("the backup signs", () -> pair.signs(backup));
+    cluster.runFor(LONG_WAIT);
+    assertThat(pair.status()).contains("when it last ran on " + active).doesNotContain(READY);
+
+    cluster.succeed("amend", Operator.nodeAttribute(backup, "standby", "true"));
+    cluster.runFor(LONG_WAIT);
+    assertThat(pair.signs(active)).isFalse();
+
+    pair.databaseOn(active).repair();
+    cluster.succeed("cleanup", Map.of("resource", "validator"));
+    cluster.await("it signs again", () -> pair.signs(active));
   }
 
   @Test

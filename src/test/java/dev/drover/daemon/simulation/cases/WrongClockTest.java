@@ -81,6 +81,20 @@ class WrongClockTest {
   }
 
   @Test
+  void waitBecomesOverdueAlthoughTheNewLeadersClockIsBehind() {
+    try (ScriptedCluster cluster = PeerCluster.start()) {
+      cluster.begin(Kind.WRONG_CLOCK, "node2", "-3600");
+      cluster.begin(Kind.LAG, "node2", "100000");
+      cluster.runFor(PAUSE);
+
+      cluster.cutPower("node1").run();
+      cluster.runFor(Duration.ofMinutes(4));
+
+      assertThat(cluster.isRunning("peer", "node1")).as(cluster::log).isTrue();
+    }
+  }
+
+  @Test
   void membersOfTheLastReleaseAreNotComparedAndStillFailOver() {
     try (ScriptedCluster cluster = PeerCluster.start(Feature.TURNS)) {
       cluster.begin(Kind.WRONG_CLOCK, "node2", "7");
@@ -99,7 +113,7 @@ class WrongClockTest {
       cluster.begin(Kind.WRONG_CLOCK, "node1", "600");
       cluster.runFor(PAUSE);
 
-      cluster.cutPower("node1");
+      cluster.cutPower("node1").run();
       cluster.runFor(Duration.ofSeconds(45));
 
       assertThat(PeerCluster.status(cluster))
