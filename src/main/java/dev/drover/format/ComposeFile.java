@@ -136,7 +136,7 @@ public final class ComposeFile {
         && !KEEPING_PULL_POLICIES.contains(policy);
   }
 
-  /** Whether a service is meant to have no container. */
+  /** Whether a service should have no container. */
   public boolean hasNoReplicas(String service) {
     Map<?, ?> settings = mapOf(services.get(service));
     return Stream.of(settings.get("scale"), mapOf(settings.get("deploy")).get("replicas"))

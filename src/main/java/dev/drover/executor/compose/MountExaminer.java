@@ -142,6 +142,7 @@ public final class MountExaminer {
         used.stream()
             .filter(mount::isSameMount)
             .map(each -> each.path().replaceFirst("^~(?=/|$)", Matcher.quoteReplacement(OWN_HOME)))
+            .map(each -> Path.of(each).normalize().toString())
             .findFirst()
             .orElse("no valid path");
     String target = mount.target().isEmpty() ? "" : " at " + mount.target();

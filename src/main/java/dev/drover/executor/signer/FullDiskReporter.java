@@ -4,7 +4,7 @@ import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.model.signer.DataDirectory;
-import dev.drover.model.signer.FullDisk;
+import dev.drover.model.status.FullDisk;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 

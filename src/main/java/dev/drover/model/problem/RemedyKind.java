@@ -59,7 +59,7 @@ public enum RemedyKind {
       "correct x-drover-data-directory; or move %1$s to another node before you change its directory, because its record of votes is in the present one",
       ""),
   CONFIRM_SIGNER_DATABASE(
-      "give %1$s that directory on %2$s, and then clean it up", "drover resource cleanup %1$s"),
+      "fix the directory of %1$s on %2$s, and then clean it up", "drover resource cleanup %1$s"),
   COMPARE_DATABASES("make sure yourself that signer and follower use that directory on %1$s", ""),
   ADD_HANDOVER(
       "add the handover to the cluster file as docs/validator.md shows; if %1$s signs nothing, give it x-suppress-signer-without-handover with that reason",

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param blockTimes the time of the newest block that each node is known to hold
  * @param skippedOn the node for which an operator has ended the wait; null if there is none
  * @param reboots when each node has rebooted on which it may have signed since the owner has taken
- *     it over, or when it has ended there with a {@link FullDisk}; null in data of release 0.6.0
+ *     it over, or when it has ended there with a full disk; null in data of release 0.6.0
  * @param times what the next end is worked out from; null in data of release 0.7.0, and in files
  * @param trials the nodes on which it has waited since its last end; null if there are none
  */

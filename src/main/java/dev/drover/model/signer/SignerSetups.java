@@ -72,7 +72,7 @@ public final class SignerSetups {
         signer.dataDirectory());
   }
 
-  /** A service that is meant to be active on several nodes at once cannot be a signer. */
+  /** A service that should be active on several nodes at once cannot be a signer. */
   private static boolean runsSeveralTimes(ResourceConfig outermost, Map<String, String> options) {
     ContainerConfig bundle = outermost.container();
     if (bundle != null) {

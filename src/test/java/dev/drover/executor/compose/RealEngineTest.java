@@ -163,9 +163,9 @@ class RealEngineTest {
   @Test
   void imageThatIsBuiltAtEachCallDoesNotBringThePolicyBack() throws Exception {
     assumeTrue(canRemovePolicies() && isComposeCurrent(), "Compose 1 has no `pull_policy`");
-    Files.writeString(folder.resolve("Dockerfile"), "FROM busybox\nRUN date >/built\n");
+    Files.writeString(folder.resolve("Dockerfile"), "FROM busybox\nCOPY Dockerfile /built\n");
     writeServices(
-        "web: {build: {context: ., no_cache: true, network: host}, pull_policy: build,"
+        "web: {build: {context: ., no_cache: true}, pull_policy: build,"
             + " command: [sh, -c, 'trap exit TERM; sleep 600 & wait'], restart: always}");
 
     assertEquals(OK, runTask("start"));

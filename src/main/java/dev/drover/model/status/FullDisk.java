@@ -1,7 +1,4 @@
-package dev.drover.model.signer;
-
-import dev.drover.model.status.OperationResult;
-import dev.drover.model.status.SignerConflict;
+package dev.drover.model.status;
 
 /**
  * Says in the result of a signer's operation that its data directory was full. A client may then
