@@ -6,6 +6,8 @@ STARTER=$LAB_RUN/shared/starter/cluster.yaml
 ADDRESS=$(grep -o 'hx[0-9a-f]\{40\}' "$FILES/client")
 PROTECTIONS=(--data-directory /var/lib/icon --validator-address "$ADDRESS" --follower-key-file /etc/icon/follower.json)
 TIMEOUT=120
+# shellcheck disable=SC2034 # for the steps
+HAS_POLICY="has \`restart: always\`"
 active=pcmk1 backup=pcmk2 starts=0
 
 pair() { in_client "$DROVER" "$@" --site "$DROVER_SITE"; }
@@ -76,7 +78,7 @@ run_chain() {
   done
 }
 
-# boot_pair [FUNCTION]: the function can change the disk of each node beforehand.
+# boot_pair COMMAND: the command can change the disk of each node beforehand.
 boot_pair() {
   local node
   stack prepare
@@ -86,7 +88,7 @@ boot_pair() {
   create_image
   for node in pcmk1 pcmk2; do
     install_files "$node"
-    "${1:-true}" "$node"
+    "$1" "$node"
   done
   all_on
   for node in pcmk1 pcmk2; do

@@ -37,6 +37,34 @@
     - with: {BlockingFailure: [proxy, n1]}
     - with: {OtherSignerDetected: [proxy, n2]}
 
+"A signer that waits on a node without new blocks awaits a retry on the nodes from which failures have banned it":
+  fires:
+    given:
+      - Signer: [peer, peer, STARTED, 5000]
+      - Placed: [peer, n2, STARTED, peer]
+      - TriedFollower: {resource: peer, node: n2, current: true, finished: true}
+      - CurrentTime: {seconds: 100}
+      - HandoverState: {resource: peer, node: n2, awaitedTimeMs: 40000}
+      - Resource: {id: peer, kind: PRIMITIVE, failCountName: peer, options: {x-drover-retry-after: 10s}}
+      - CurrentFailCount: [peer, n1, 3]
+      - Usable: n1
+      - FailureBanTarget: [peer, peer]
+      - Ban: [peer, n1, migration-threshold]
+    concludes: [{AwaitsRetry: [peer, n1, 10000]}]
+  silent:
+    - changed: {TriedFollower: {advancing: true}}
+    - changed: {TriedFollower: {finished: false}}
+    - changed: {CurrentTime: {seconds: 99}}
+    - changed: {HandoverState: {claimedElsewhere: true}}
+    - changed: {Resource: {id: peer, options: {x-drover-retry-after: "0"}}}
+    - without: Usable
+    - without: Ban
+    - with: {MaySign: [peer, n2]}
+    - with: {FailureResponse: [{resource: peer}, STOP]}
+    - with: {FailedResult: [{resource: peer, operation: stop}]}
+    - with: {BlockingFailure: [peer, n1]}
+    - with: {OtherSignerDetected: [peer, n1]}
+
 "The pause before a retry doubles with each recent retry":
   fires:
     given:

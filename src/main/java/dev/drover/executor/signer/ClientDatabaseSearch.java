@@ -8,6 +8,7 @@ import dev.drover.executor.container.ServiceQueries;
 import dev.drover.executor.signer.OpenDatabases.Found;
 import dev.drover.model.signer.DataDirectory;
 import dev.drover.model.status.DatabaseUse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +54,10 @@ final class ClientDatabaseSearch {
 
   DatabaseUse run() {
     OpenDatabases databases = new OpenDatabases(procFolder, directory);
-    return findOfKnownHolders(databases).orElseGet(() -> search(databases));
+    DatabaseUse use = findOfKnownHolders(databases).orElseGet(() -> search(databases));
+    return use.kind() == DatabaseUse.Kind.UNKNOWN && Files.notExists(Path.of(directory.path()))
+        ? DatabaseUse.unknown("the daemon finds no such directory")
+        : use;
   }
 
   private Optional<DatabaseUse> findOfKnownHolders(OpenDatabases databases) {

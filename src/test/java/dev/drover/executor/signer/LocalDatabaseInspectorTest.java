@@ -210,6 +210,12 @@ class LocalDatabaseInspectorTest {
   }
 
   @Test
+  void missingDirectoryIsNamedIfTheClientIsNotFound() throws IOException {
+    assertThat(find(ICON, data.resolveSibling("mistyped")))
+        .isEqualTo(DatabaseUse.unknown("the daemon finds no such directory"));
+  }
+
+  @Test
   void filesThatCannotBeReadAreNoMismatch() throws IOException {
     Path entry = entryOf(startFollower(open(ICON, copy)));
     Path real = Files.readSymbolicLink(entry);
