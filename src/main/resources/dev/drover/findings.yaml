@@ -471,8 +471,9 @@ Handover:
     text: |-
       A resource looks like the signer of a blockchain, but has no handover, so it
       can sign twice after a move. Its name or unit has a word such as
-      `validator`, `signer` or `peer`, or it has an option of signers, such as
-      `x-drover-data-directory`. Suppress this finding if the resource
+      `validator`, `signer` or `peer`; it has an option of signers, such as
+      `x-drover-data-directory`; or it has a `block-time` check, and a resource
+      with such a check must avoid it. Suppress this finding if the resource
       signs nothing, or if all machines use one record of signatures, such as that
       of a remote signer.
   signer-without-key-check:

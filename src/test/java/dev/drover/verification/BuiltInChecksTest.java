@@ -48,6 +48,10 @@ class BuiltInChecksTest {
       checkOfDb("block-time: icon").replace("command: x", "http: \"http://127.0.0.1:9000/api/v3\"");
   private static final String ETHEREUM_FOLLOWER =
       checkOfDb("block-time: ethereum, genesis-time: 1606824023");
+  private static final String WEB_READS_BLOCKS = checkOfWeb("block-time: cometbft");
+  private static final String BACKUP_CLIENT =
+      "resource: {primitive: spare, agent: \"lsb:p\", checks: {up: {command: x, block-time: cometbft}}}";
+  private static final String AVOIDS_SITE = "{colocate: spare, with: site, score: -INFINITY}";
   private static final String REMOTE_SIGNER = "x-drover-remote-signer: true";
   private static final String WITH_ADDRESS =
       besideMargin("x-drover-validator-address: hx" + "a".repeat(40));
@@ -467,6 +471,9 @@ class BuiltInChecksTest {
               .unless("clone-max: 1 => clone-max: 2"),
           reports("signer-without-handover", "web", ofWeb("x-drover-other-signer-exit-codes: 2"))
               .butNot(WEB_SIGNS),
+          reports("signer-without-handover", "web", WEB_READS_BLOCKS, BACKUP_CLIENT, AVOIDS_SITE)
+              .butNot(WEB_READS_BLOCKS, BACKUP_CLIENT)
+              .butNot(BACKUP_CLIENT, AVOIDS_SITE),
           reports("signer-without-key-check", "web", WEB_SIGNS, ICON_FOLLOWER)
               .fixed()
               .unless(besideMargin(REMOTE_SIGNER))

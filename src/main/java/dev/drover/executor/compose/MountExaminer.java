@@ -25,6 +25,7 @@ import java.util.regex.Matcher;
  */
 public final class MountExaminer {
   private static final String OWN_HOME = System.getProperty("user.home");
+  private static final int MAX_PARENT_STEPS = 8;
 
   private static final ExaminationResult UNREADABLE =
       ExaminationResult.assumed("Compose cannot read the project");
@@ -89,7 +90,7 @@ public final class MountExaminer {
     Optional<ComposeFile> marked;
     try {
       home = Files.createTempDirectory("drover-home-");
-      marked = read.apply(wrapperFor(home));
+      marked = read.apply(wrapperFor(Files.createDirectories(nestedIn(home))));
       DurableFiles.deleteWithoutSync(home);
     } catch (IOException unwritable) {
       return ExaminationResult.assumed("the daemon cannot use a temporary directory");
@@ -119,6 +120,11 @@ public final class MountExaminer {
             .toList());
   }
 
+  /** Compose 1 resolves each {@code ..} in a path, which must not remove the directory's name. */
+  private static Path nestedIn(Path directory) {
+    return directory.resolve((directory.getFileName() + "/").repeat(MAX_PARENT_STEPS));
+  }
+
   /** Compose itself may be installed in the real home directory. */
   private static List<String> wrapperFor(Path home) {
     return List.of(
@@ -134,7 +140,7 @@ public final class MountExaminer {
     String path = mount.path();
     return path.startsWith("~")
         ? path.substring(1)
-        : path.substring(path.indexOf(mark) + mark.length());
+        : path.substring(path.lastIndexOf(mark) + mark.length());
   }
 
   private static String describe(HostPath mount, List<HostPath> used) {

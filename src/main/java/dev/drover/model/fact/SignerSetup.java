@@ -5,7 +5,7 @@ import dev.drover.model.contract.Stage;
 
 /**
  * States which protections a signer has. A primitive without a handover has this fact too, if its
- * name, agent or options are those of a signer.
+ * name, agent, options or follower are those of a signer.
  *
  * @param resource the primitive's base name
  * @param handover whether it has {@code x-drover-handover-margin}; if not, the other fields are

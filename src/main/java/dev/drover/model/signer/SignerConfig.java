@@ -167,7 +167,7 @@ public record SignerConfig(
         : Role.STARTED;
   }
 
-  private static Stream<String> blockTimeAttributes(ResourceConfig resource) {
+  static Stream<String> blockTimeAttributes(ResourceConfig resource) {
     return CheckConfig.in(SettingSet.combine(resource.meta())).stream()
         .filter(CheckConfig::readsBlockTime)
         .flatMap(check -> Stream.ofNullable(check.attribute()));

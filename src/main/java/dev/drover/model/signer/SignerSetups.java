@@ -18,7 +18,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the signers of a configuration, with or without a handover, and their protections. */
 public final class SignerSetups {
@@ -48,10 +50,11 @@ public final class SignerSetups {
       clients.addAll(signer.followers());
     }
     Map<String, String> defaults = SettingSet.combine(configuration.resourceDefaults());
+    Set<String> avoided = findAvoidedByFollowers(configuration);
     for (ResourceConfig outermost : configuration.resources()) {
       if (!runsSeveralTimes(outermost, optionsOf(outermost, defaults))
           && outermost.selfAndDescendants().noneMatch(each -> clients.contains(each.id()))) {
-        findLikelySigners(outermost, defaults)
+        findLikelySigners(outermost, defaults, avoided)
             .map(SignerSetup::withoutHandover)
             .forEach(setups::add);
       }
@@ -83,16 +86,36 @@ public final class SignerSetups {
         && !List.of("0", "1").contains(options.getOrDefault("clone-max", ""));
   }
 
+  /** Returns the clients of a chain from which another such client must keep away. */
+  private static Set<String> findAvoidedByFollowers(Configuration configuration) {
+    return configuration.colocations().stream()
+        .filter(colocation -> colocation.score().isMinusInfinity())
+        .filter(
+            colocation -> clientsIn(colocation.dependent(), configuration).findAny().isPresent())
+        .flatMap(colocation -> clientsIn(colocation.primary(), configuration))
+        .collect(Collectors.toSet());
+  }
+
+  private static Stream<String> clientsIn(@Nullable String resource, Configuration configuration) {
+    return Stream.ofNullable(resource)
+        .flatMap(name -> configuration.findResource(name).stream())
+        .flatMap(ResourceConfig::selfAndDescendants)
+        .filter(each -> SignerConfig.blockTimeAttributes(each).findAny().isPresent())
+        .map(ResourceConfig::id);
+  }
+
   private static Stream<String> findLikelySigners(
-      ResourceConfig resource, Map<String, String> inherited) {
+      ResourceConfig resource, Map<String, String> inherited, Set<String> avoided) {
     Map<String, String> options = optionsOf(resource, inherited);
     AgentId agent = resource.agent();
     if (agent == null) {
-      return resource.members().stream().flatMap(member -> findLikelySigners(member, options));
+      return resource.members().stream()
+          .flatMap(member -> findLikelySigners(member, options, avoided));
     }
     String words = (resource.id() + " " + agent.type()).toLowerCase(Locale.ROOT);
     boolean looksLikeSigner =
         SIGNER_OPTIONS.stream().anyMatch(options::containsKey)
+            || avoided.contains(resource.id())
             || (SIGNER_WORD.matcher(words).find() && !COMPANION_WORD.matcher(words).find());
     return looksLikeSigner && canSign(resource.id(), agent)
         ? Stream.of(resource.id())
