@@ -54,7 +54,7 @@ final class ChainFaults {
         .filter(
             started -> started.service() != null && !catalogue.isFencingDevice(started.service()))
         .flatMap(started -> Stream.ofNullable(started.action().node()))
-        .flatMap(node -> Stream.of(HALT, lag(node), endlessLag(node)))
+        .flatMap(node -> Stream.of(HALT, lag(node), lossOfBlocks(node, List.of())))
         .distinct()
         .map(fault -> fault.at(new Fault.Timing(Instant.MIN, null)))
         .toList();
@@ -119,10 +119,6 @@ final class ChainFaults {
     Set<ScenarioEvent> events = new LinkedHashSet<>(fault.events());
     sources.stream().map(effect).forEach(events::addAll);
     return Fault.of(fault.kind(), fault.name(), List.copyOf(events));
-  }
-
-  private static Fault endlessLag(String node) {
-    return Fault.of(Fault.Kind.LAG, new ChainEvent.NodeLags(node, null));
   }
 
   private static Fault lag(String node) {

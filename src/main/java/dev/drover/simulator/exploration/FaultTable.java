@@ -284,7 +284,7 @@ public record FaultTable(List<String> services, List<Row> rows) {
   private static boolean isTakeoverWithChainFault(List<Fault.Kind> kinds) {
     return kinds.size() == 2
         && Set.of(Fault.Kind.POWER_LOSS, Fault.Kind.PLANNED_MOVE).contains(kinds.get(0))
-        && Set.of(Fault.Kind.HALT, Fault.Kind.LAG).contains(kinds.get(1));
+        && Set.of(Fault.Kind.HALT, Fault.Kind.LAG, Fault.Kind.CHECK_FAILURE).contains(kinds.get(1));
   }
 
   private static boolean changesRole(ScenarioEvent event, FaultCatalogue catalogue) {

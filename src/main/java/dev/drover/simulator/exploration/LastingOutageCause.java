@@ -67,10 +67,18 @@ final class LastingOutageCause {
           "wait for the chain; the signer then starts by itself");
     }
     if (faults.count() > 1
-        && StalledHandover.find(service.id(), last).filter(this::getsNoBlocks).isPresent()) {
+        && StalledHandover.find(service.id(), last)
+            .filter(wait -> getsNoBlocks(wait.node()))
+            .isPresent()) {
       return uncounted(
           "the backup receives no blocks either, and it may sign only after a new one",
           "repair the backup, or bring another node back; `drover status` reports a backup that has fallen behind");
+    }
+    if (faults.count() > 1
+        && effect.kind() == Effect.Kind.KEEPS_FAILING
+        && usableNodes(last).stream().allMatch(this::getsNoBlocks)) {
+      return uncounted(
+          "the only usable node receives no blocks", "repair that node, or bring another one back");
     }
     if (events().anyMatch(this::breaksServiceEverywhere)) {
       return uncounted(
@@ -107,8 +115,8 @@ final class LastingOutageCause {
     return Optional.of(new Outage(service.id(), null, cause, remedy, false));
   }
 
-  private boolean getsNoBlocks(StalledHandover handover) {
-    return events().anyMatch(new ChainEvent.NodeLags(handover.node(), null)::equals);
+  private boolean getsNoBlocks(String node) {
+    return events().anyMatch(new ChainEvent.NodeLags(node, null)::equals);
   }
 
   private Stream<ScenarioEvent> events() {

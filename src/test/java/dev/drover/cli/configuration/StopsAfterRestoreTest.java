@@ -70,7 +70,10 @@ class StopsAfterRestoreTest extends SignerAndWebCluster {
   @Test
   void signerStaysStoppedUnderItsFormerName() throws IOException {
     String restore = backUp();
-    expect(0, apply(FILE.replace("signer", "validator")) + " --may-stop signer --wait=1min");
+    expect(
+        0,
+        apply(FILE.replace("primitive: signer", "primitive: validator"))
+            + " --may-stop signer --wait=1min");
     expect(0, "resource disable validator --wait=1min");
     expect(0, restore);
     assertThat(nodesOf("signer")).isEmpty();

@@ -111,7 +111,9 @@ final class DaemonTrial implements AutoCloseable {
     faults.forEach(this::inject);
     cluster.time.runUntil(() -> !isMonitorAwaited(), REACTION_TIME.multipliedBy(2));
     boolean failsCheck =
-        Set.of(Fault.Kind.CHECK_FAILURE, Fault.Kind.SLOW_PROGRESS).contains(faults.get(0).kind());
+        faults.stream()
+            .map(Fault::kind)
+            .anyMatch(Set.of(Fault.Kind.CHECK_FAILURE, Fault.Kind.SLOW_PROGRESS)::contains);
     cluster.time.runFor(
         downtime.plus(REACTION_TIME).plus(failsCheck ? timeForChecks() : Duration.ZERO));
     if (cluster.setup.isPair() && faults.get(0).kind() == Fault.Kind.DAEMON_LOSS) {
@@ -124,8 +126,11 @@ final class DaemonTrial implements AutoCloseable {
         (service, primitives) -> {
           Set<String> useful = usefulNodes(service, primitives);
           servingNodes.put(service, useful);
-          // A service that is left without its instance is affected, even if it never stopped.
-          if (useful.isEmpty() && !servingNodes(primitives).isEmpty()) {
+          // A service that is left without its instance or blocks is affected, even if it runs on.
+          boolean lacksBlocks =
+              !nodesWithoutBlocks.isEmpty()
+                  && primitives.stream().anyMatch(file.chainServices()::contains);
+          if (useful.isEmpty() && (lacksBlocks || !servingNodes(primitives).isEmpty())) {
             disturbed.add(service);
           }
         });

@@ -99,10 +99,12 @@ final class RowComparison {
     if (kind == Fault.Kind.FAILING_SWITCHOVER) {
       return Duration.ZERO;
     }
+    boolean failsCheck =
+        sequence.faults().stream().anyMatch(fault -> fault.kind() == Fault.Kind.CHECK_FAILURE);
     // A check that fails again after a restart does so only after its startup time.
     Duration startup =
         CheckConfig.in(start.cluster().configuration())
-            .filter(check -> kind == Fault.Kind.CHECK_FAILURE)
+            .filter(check -> failsCheck)
             .map(CheckConfig::startup)
             .max(Duration::compareTo)
             .orElse(Duration.ZERO);
