@@ -154,6 +154,55 @@ Signers:
       The signer's client reports another key than `x-drover-validator-address`.
       Either the validator is not signing, or that option is wrong, and protects
       nothing.
+  follower-shares-key:
+    see: docs/validator.md
+    text: |-
+      A follower reports the same key as its signer, so both may be signing. Nothing
+      is stopped until `x-drover-validator-address` names that key. If a remote
+      signer keeps the record of signatures, set `x-drover-remote-signer: true`.
+  follower-database-differs:
+    see: docs/validator.md
+    text: |-
+      A follower does not have the database in `x-drover-data-directory` open. Its
+      blocks end no wait, so the signer cannot move to its node. Correct the option,
+      or the follower's directory.
+  signer-database-differs:
+    see: docs/validator.md
+    text: |-
+      A signer runs with a database outside `x-drover-data-directory`, which no
+      follower keeps current. Correct the option. If the signer's own directory is
+      wrong, first move it away, because that directory has its record of votes.
+      It then returns to that node only after a cleanup.
+  database-unconfirmed:
+    see: docs/validator.md
+    text: |-
+      A node cannot look at the open files of a signer or follower, for example
+      because the client runs in a virtual machine. Its blocks still count, so make
+      sure yourself that both clients use `x-drover-data-directory`.
+  signer-without-handover:
+    see: docs/validator.md
+    text: |-
+      A resource looks like a signer, but has no handover, so it can sign twice
+      after a move. Add the handover, or suppress the finding of the same name if
+      the resource signs nothing.
+  signer-without-key-check:
+    see: docs/validator.md
+    text: |-
+      A signer of ICON or CometBFT does not name its address and its follower's key
+      file, or a remote signer. It still runs and fails over, but a follower with a
+      copy of its key would sign too. Adding the options restarts nothing.
+  signer-without-data-directory:
+    see: docs/validator.md
+    text: |-
+      A signer of ICON or CometBFT does not name the directory of its database. It
+      still runs and fails over, but a block in another database would end its
+      wait. Adding the option restarts nothing.
+  signer-without-watermark:
+    see: docs/ethereum.md
+    text: |-
+      A signer of Ethereum names neither the program that writes its watermark nor a
+      remote signer. It still runs and fails over, but without a watermark a vote
+      can surround an earlier one. Adding the option restarts nothing.
   handover-waiting:
     see: docs/validator.md
     text: |-
@@ -166,12 +215,21 @@ Signers:
       A signer cannot take over, because the chain has halted, or its new node
       does not follow it. Check both. Without a new block, the signer can safely
       resume only on the node that signed last, and only if that has not rebooted.
-      If the chain is merely idle, send a transaction.
+      If the chain is merely idle, send a transaction. A wrong clock or block time
+      can also put the previous signer's end into the future; the problem then
+      names it.
   block-time-ahead:
     see: docs/validator.md
     text: |-
       A node reports a block time in the future. The handover compares block times
-      with clocks, so correct the clocks, or the `block-time` of the check.
+      with clocks, so correct the clocks, or the `block-time` of the check. Such a
+      block ends no wait. Until ten minutes after it was replaced, it also makes a
+      handover wait for a later one.
+  clocks-differ:
+    see: docs/validator.md
+    text: |-
+      The clocks of two nodes differ by more than the margin of a signer. Its next
+      handover can then take much longer. Synchronize the clocks.
 
 Nodes and fencing:
   node-unreachable:
@@ -275,6 +333,18 @@ Nodes and fencing:
       None of a member's `reach` addresses answers. The member takes its own
       network for broken, and does not fence the other one. Repair the network, or
       correct `reach` in its site file.
+  signer-with-restart-policy:
+    see: docs/validator.md
+    text: |-
+      A signer's Compose file has a restart policy. Drover removes it from the
+      container, but each `compose up` brings it back for some seconds, and a loss of
+      power in that time starts a second signer at boot. Remove the line.
+  mount-depends-on-shell:
+    see: docs/services.md
+    text: |-
+      A mount of a Compose project uses `~`, `HOME` or `PWD`, so it can differ from
+      the one that you get in a shell. `status` names the path that Drover mounts.
+      Write that path into the file, and the service keeps its data.
   examination-failed:
     see: docs/monitoring.md
     text: |-

@@ -18,9 +18,11 @@ import dev.drover.executor.UnitWatch;
 import dev.drover.executor.check.RequestAgent;
 import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.compose.StoppedProjectWatch;
+import dev.drover.executor.container.ServiceQueries;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRegistry;
+import dev.drover.executor.systemd.GuardedContainers;
 import dev.drover.executor.systemd.SystemdAgent;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.OcfExitCode;
@@ -197,7 +199,7 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
 
   /** See {@link SystemdAgent#guardContainers}. */
   public void guardContainers(
-      Set<String> units, Executor fileThread, Consumer<Optional<String>> whenEnded) {
+      Set<String> units, Executor fileThread, Consumer<GuardedContainers> whenEnded) {
     systemdAgent.guardContainers(units, fileThread, whenEnded);
   }
 
@@ -218,6 +220,10 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
    */
   public TimeoutAdvisor timeoutAdvisor(Duration stopWithin) {
     return new LocalTimeoutAdvisor(systemdAgent, projectQueries, ocfQueries, stopWithin);
+  }
+
+  public ServiceQueries serviceQueries() {
+    return new LocalServiceQueries(systemdAgent, projectQueries, this::unitOf);
   }
 
   /** Implements {@link UnitWatch}. */

@@ -12,18 +12,24 @@ import dev.drover.executor.check.CheckReading;
 import dev.drover.executor.check.RequestAgent;
 import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.compose.ComposeExaminer;
+import dev.drover.executor.compose.MountExaminer;
+import dev.drover.executor.container.ServiceQueries;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
+import dev.drover.executor.signer.DataDirectoryExaminer;
+import dev.drover.executor.signer.FreeSpace;
 import dev.drover.executor.systemd.UnitExaminer;
 import dev.drover.format.DaemonThreads;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Secrets;
+import dev.drover.model.config.SignerOptions;
 import dev.drover.model.plan.Examination;
 import dev.drover.model.plan.ExaminationResult;
 import dev.drover.model.plan.ExaminationResult.Defect;
+import dev.drover.model.signer.DataDirectory;
 import dev.drover.model.status.ExaminationSubject;
 import dev.drover.model.status.NoticeKind;
 import dev.drover.model.status.OcfExitCode;
@@ -49,11 +55,15 @@ import org.jspecify.annotations.Nullable;
 /** Runs examinations on threads and processes of their own, so that no operation waits for one. */
 public final class LocalExaminer implements Examiner, AutoCloseable {
   private static final int MAX_PROGRAMS = 8;
+  private static final ExaminationResult UNKNOWN_DATABASE =
+      ExaminationResult.assumed("the node's release does not know this database");
 
   private final Path ocfRoot;
   private final @Nullable PacemakerToolCheck toolCheck;
   private final Path initScriptFolder;
   private final ComposeExaminer projects;
+  private final MountExaminer mounts;
+  private final ServiceQueries services;
   private final LocalProgramRunner runner =
       new LocalProgramRunner(ProcessLimits.defaults(MAX_PROGRAMS));
   private final EndpointClient endpoints = new EndpointClient();
@@ -68,11 +78,14 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
       Path ocfRoot,
       @Nullable Path toolFolder,
       Path initScriptFolder,
+      ServiceQueries services,
       InstantSource monotonicClock) {
+    this.services = services;
     this.ocfRoot = ocfRoot;
     this.toolCheck = toolFolder == null ? null : new PacemakerToolCheck(toolFolder);
     this.initScriptFolder = initScriptFolder;
     this.projects = new ComposeExaminer(ComposeAgent.DEFAULT_FOLDERS, monotonicClock);
+    this.mounts = new MountExaminer(ComposeAgent.DEFAULT_FOLDERS, monotonicClock);
   }
 
   @Override
@@ -80,7 +93,7 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
       Examination examination, boolean isRequested) {
     if (!running.add(examination.subject())) {
       return CompletableFuture.completedFuture(
-          ExaminationResult.failed(
+          examination.resultOfHang(
               "the previous examination has not ended; a file system may hang"));
     }
     CompletableFuture<ExaminationResult> result = new CompletableFuture<>();
@@ -103,10 +116,14 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
       Examination examination, ProgramRunner programs, boolean isRequested) {
     try {
       return switch (examination.subject().kind()) {
-        case UNIT -> examineService(agentOf(examination), programs);
+        case UNIT -> examineService(examination, programs);
         case AGENT -> toResult(examineAgent(agentOf(examination)));
         case VALIDATION -> validate(callOf(examination), programs);
         case COMPOSE -> toResult(projects.examine(callOf(examination), programs, isRequested));
+        case DATABASE -> examineDataDirectory(examination);
+        case SPACE -> examineSpace(examination);
+        case RESTART_POLICY -> examineRestartPolicies(examination);
+        case MOUNTS -> mounts.examine(callOf(examination), programs, isRequested);
         case SECRETS -> examineSecrets(examination.parameters());
         case CHECK -> runCheck(examination, programs);
         case FENCING, REACH -> throw new IllegalArgumentException(examination.toString());
@@ -137,11 +154,38 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
     return ExaminationResult.of(defect.stream().toList());
   }
 
-  private ExaminationResult examineService(AgentId agent, ProgramRunner programs) {
+  private ExaminationResult examineService(Examination examination, ProgramRunner programs) {
+    AgentId agent = agentOf(examination);
     if (agent.standard().equals("service") && Files.isRegularFile(fileOf(agent))) {
       return toResult(examineAgent(agent));
     }
-    return new UnitExaminer(programs).examine(UnitName.complete(agent.type()));
+    return new UnitExaminer(programs)
+        .examine(
+            UnitName.complete(agent.type()),
+            examination.options().get(SignerOptions.WATERMARK_PROGRAM));
+  }
+
+  private ExaminationResult examineDataDirectory(Examination examination) {
+    DataDirectory directory = DataDirectory.in(examination.options()).orElse(null);
+    if (directory == null) {
+      return UNKNOWN_DATABASE;
+    }
+    return new DataDirectoryExaminer(directory)
+        .examine(services.findLaunches(callOf(examination)).join());
+  }
+
+  private static ExaminationResult examineSpace(Examination examination) {
+    return DataDirectory.in(examination.options())
+        .map(directory -> FreeSpace.in(Path.of(directory.path())).examine())
+        .orElse(UNKNOWN_DATABASE);
+  }
+
+  private ExaminationResult examineRestartPolicies(Examination examination) {
+    return services
+        .findRestartPolicies(callOf(examination))
+        .join()
+        .map(ExaminationResult::ofNotices)
+        .orElse(ExaminationResult.assumed("Compose cannot read the project"));
   }
 
   private Optional<Defect> examineAgent(AgentId agent) {

@@ -4,6 +4,7 @@ import dev.drover.executor.StartGuards;
 import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.compose.ProjectPolicyRemover;
 import dev.drover.executor.process.ProgramRunner;
+import dev.drover.executor.systemd.GuardedContainers;
 import dev.drover.executor.systemd.SystemdAgent;
 import dev.drover.executor.systemd.UnitGuards;
 import dev.drover.executor.systemd.UnitGuards.Guard;
@@ -14,16 +15,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Guards the units and Compose projects of this machine. */
 public final class LocalStartGuards implements StartGuards {
   private final LocalAgentRunner agents;
   private final UnitGuards unitGuards;
   private final ProjectPolicyRemover projectPolicies;
+  private final ContainerWatch containers;
   private final Executor thread;
+
+  /** Counts the requests, whose rounds may end in another order. */
+  private long latestRequest;
 
   /**
    * Creates an instance.
@@ -34,7 +42,19 @@ public final class LocalStartGuards implements StartGuards {
     this.agents = agents;
     this.unitGuards = new UnitGuards(UnitGuards.FOLDER, programs);
     this.projectPolicies = new ProjectPolicyRemover(ComposeAgent.DEFAULT_FOLDERS, programs);
+    this.containers = new ContainerWatch(projectPolicies, thread);
     this.thread = thread;
+    thread.execute(this::watchGuardedUnits);
+  }
+
+  /** A node that has no leader gets no request, but still has the guards of an earlier one. */
+  private void watchGuardedUnits() {
+    try {
+      Set<String> units = SystemdAgent.isAvailable() ? Set.copyOf(unitGuards.list()) : Set.of();
+      var unused = guardAndWatchContainers(Map.of(), units);
+    } catch (IOException unreadable) {
+      // The next request reports that.
+    }
   }
 
   @Override
@@ -57,10 +77,45 @@ public final class LocalStartGuards implements StartGuards {
 
   private void guard(Map<String, GuardedService> resources, Consumer<Optional<String>> whenEnded) {
     // Without systemd, nothing can start a unit.
-    if (!SystemdAgent.isAvailable()) {
-      whenEnded.accept(guardProjects(resources));
-      return;
-    }
+    boolean hasSystemd = SystemdAgent.isAvailable();
+    Map<String, Guard> units = hasSystemd ? unitsOf(resources) : Map.of();
+    Optional<String> ofUnits = hasSystemd ? guardUnits(units) : Optional.empty();
+    var unused =
+        guardAndWatchContainers(resources, units.keySet())
+            .thenAccept(found -> whenEnded.accept(ofUnits.or(found::danger)));
+  }
+
+  /** Runs a round now, and again after each change as long as any service has containers. */
+  private CompletableFuture<GuardedContainers> guardAndWatchContainers(
+      Map<String, GuardedService> resources, Set<String> units) {
+    boolean hasProjects =
+        resources.values().stream().anyMatch(each -> each.agent().isComposeProject());
+    Supplier<CompletableFuture<GuardedContainers>> round = () -> guardContainers(resources, units);
+    long number = ++latestRequest;
+    containers.handleWith(() -> repeatAfterFailure(round));
+    return round
+        .get()
+        .whenCompleteAsync(
+            (found, failure) -> {
+              if (number == latestRequest && !hasProjects && !found.areStarted()) {
+                containers.handleWith(null);
+              }
+            },
+            thread);
+  }
+
+  /** A query may time out on a busy machine, and the watch reports a change only once. */
+  private CompletableFuture<?> repeatAfterFailure(
+      Supplier<CompletableFuture<GuardedContainers>> round) {
+    return round
+        .get()
+        .thenComposeAsync(
+            found ->
+                found.danger().isEmpty() ? CompletableFuture.completedFuture(found) : round.get(),
+            thread);
+  }
+
+  private Map<String, Guard> unitsOf(Map<String, GuardedService> resources) {
     Map<String, Guard> units = new TreeMap<>();
     resources.forEach(
         (resource, service) ->
@@ -69,12 +124,16 @@ public final class LocalStartGuards implements StartGuards {
                 .ifPresent(
                     unit ->
                         units.merge(unit, new Guard(resource, service.guard()), Guard::stricter)));
-    Optional<String> ofUnits = guardUnits(units);
+    return units;
+  }
+
+  private CompletableFuture<GuardedContainers> guardContainers(
+      Map<String, GuardedService> resources, Set<String> units) {
     Optional<String> ofProjects = guardProjects(resources);
-    agents.guardContainers(
-        units.keySet(),
-        thread,
-        ofContainers -> whenEnded.accept(ofUnits.or(() -> ofProjects).or(() -> ofContainers)));
+    CompletableFuture<GuardedContainers> ofUnits = new CompletableFuture<>();
+    agents.guardContainers(units, thread, ofUnits::complete);
+    return ofUnits.thenApply(
+        found -> new GuardedContainers(found.areStarted(), ofProjects.or(found::danger)));
   }
 
   private Optional<String> guardUnits(Map<String, Guard> units) {

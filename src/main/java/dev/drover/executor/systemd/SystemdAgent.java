@@ -4,6 +4,8 @@ import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.UnitName;
+import dev.drover.executor.container.ProgramLaunch;
+import dev.drover.executor.container.ServiceQueries;
 import dev.drover.executor.systemd.SystemdConnection.UnitJobType;
 import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
@@ -13,6 +15,7 @@ import dev.drover.model.task.TaskName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -110,6 +113,7 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
             restarts,
             new UnitRuns(dropIns),
             new ContainerMonitor(),
+            new HashMap<>(),
             this,
             runningOperations::remove);
   }
@@ -135,7 +139,8 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
   }
 
   /**
-   * Watches a stopped unit until it or a member of it starts, or the result is cancelled.
+   * Watches a stopped unit until it, a member or a container of it starts, or the result is
+   * cancelled.
    *
    * @param unit a full and valid name
    * @param whenStarted runs at most once, and must not block
@@ -206,6 +211,32 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
         .thenApply(service -> new UnitTimeouts(service, unlimited).of(task));
   }
 
+  /** See {@link ServiceQueries#findContainers}; the unit's name must be full and valid. */
+  public CompletableFuture<List<String>> findContainers(AgentCall call, String unit) {
+    return ask(call, unit, UnitQueries::findContainers).thenApply(ids -> ids.orElse(List.of()));
+  }
+
+  /** See {@link ServiceQueries#findLaunches}; the unit's name must be full and valid. */
+  public CompletableFuture<List<ProgramLaunch>> findLaunches(AgentCall call, String unit) {
+    return ask(call, unit, UnitQueries::findLaunches).thenApply(all -> all.orElse(List.of()));
+  }
+
+  /** See {@link ServiceQueries#findRestartPolicies}; the unit's name must be full and valid. */
+  public CompletableFuture<Optional<List<String>>> findRestartPolicies(
+      AgentCall call, String unit) {
+    return ask(call, unit, UnitQueries::findRestartPolicies);
+  }
+
+  private <T> CompletableFuture<Optional<T>> ask(
+      AgentCall call, String unit, Function<UnitQueries, CompletableFuture<T>> question) {
+    CompletableFuture<Optional<T>> answer = new CompletableFuture<>();
+    var operation = new UnitQueryOperation<>(sharedState, call, unit, question, answer);
+    if (!onAgentThread(() -> startOperation(operation))) {
+      answer.complete(Optional.empty());
+    }
+    return answer;
+  }
+
   private <T> CompletableFuture<T> query(
       Function<SystemdConnection, CompletableFuture<T>> request) {
     CompletableFuture<CompletableFuture<SystemdConnection>> connecting = new CompletableFuture<>();
@@ -216,19 +247,19 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
   }
 
   /**
-   * Keeps the engines from starting the containers of guarded units at boot.
+   * Keeps the engines from starting the containers of guarded units at boot, and reports the
+   * containers of stopped ones to their {@linkplain #watch watches}.
    *
    * @param units full and valid names
    * @param fileThread reads the scripts of the units
-   * @param whenEnded receives the first danger that remains, with its remedy
    */
   public void guardContainers(
-      Set<String> units, Executor fileThread, Consumer<Optional<String>> whenEnded) {
+      Set<String> units, Executor fileThread, Consumer<GuardedContainers> whenEnded) {
     if (units.isEmpty()) {
-      whenEnded.accept(Optional.empty());
+      whenEnded.accept(GuardedContainers.NONE);
       return;
     }
-    ContainerGuards guards = new ContainerGuards(units, whenEnded);
+    ContainerGuards guards = new ContainerGuards(units, stoppedUnits, whenEnded);
     onAgentThread(
         () ->
             units.forEach(

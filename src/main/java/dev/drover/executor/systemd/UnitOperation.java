@@ -3,7 +3,9 @@ package dev.drover.executor.systemd;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.systemd.UnitLaunches.Launched;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.config.StopWaiver;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.guard.GuardedUnits;
@@ -13,6 +15,7 @@ import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.status.OcfExitCode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -62,6 +65,7 @@ abstract class UnitOperation {
    * The objects that all operations of an agent share.
    *
    * @param reconnectTimeout how long the bus may be unreachable before an operation fails
+   * @param strays the {@link StrayContainers} that the latest search has found, by their unit
    * @param agent runs operations on other units
    * @param removeOperation is called once for each operation, before its result is reported
    */
@@ -76,6 +80,7 @@ abstract class UnitOperation {
       OperatorRestarts restarts,
       UnitRuns runs,
       ContainerMonitor containers,
+      Map<String, List<Launched>> strays,
       ResourceAgent agent,
       Consumer<UnitOperation> removeOperation) {}
 
@@ -132,6 +137,15 @@ abstract class UnitOperation {
 
   final boolean isGuarded() {
     return findGuard().isPresent();
+  }
+
+  /** The first probe of a new resource comes before its default guard. */
+  final boolean mayBeGuarded() {
+    Map<String, String> options = call.metaAttributes();
+    return isGuarded()
+        || !(options.containsKey("clone")
+            || ValueParser.isFalse(options.getOrDefault(GuardedUnits.OPTION, ""))
+            || ValueParser.isTrue(options.getOrDefault(SafeToRunTwice.OPTION, "")));
   }
 
   final boolean hasGuard(StartGuard kind) {

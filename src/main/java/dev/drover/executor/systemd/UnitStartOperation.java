@@ -3,8 +3,10 @@ package dev.drover.executor.systemd;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.systemd.SystemdConnection.UnitJobType;
+import dev.drover.executor.systemd.UnitLaunches.Launched;
 import dev.drover.model.guard.StartGuard;
 import dev.drover.model.status.OcfExitCode;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +14,11 @@ import org.jspecify.annotations.Nullable;
 /** Starts a unit, and records in its {@link UnitRun} what the start has done. */
 final class UnitStartOperation extends UnitJobOperation {
   private static final long STOP_POLL_MILLIS = 200;
+
+  /** A query also fails if a container is removed just then. */
+  private static final int MAX_ATTEMPTS = 3;
+
+  private static final long RETRY_MILLIS = 1000;
 
   /** The connection that keeps systemd from forgetting why it has skipped the start. */
   private @Nullable SystemdConnection referrer;
@@ -68,6 +75,7 @@ final class UnitStartOperation extends UnitJobOperation {
 
   private void queueStart(SystemdConnection connection) {
     shared.permits().grant(unit);
+    shared.strays().remove(unit);
     shared.runs().prepareStart(unit);
     referrer = connection;
     connection.keepUnit(unit);
@@ -130,12 +138,7 @@ final class UnitStartOperation extends UnitJobOperation {
       shared.permits().grantStanding(unit);
     }
     if (status.isRunning() && isGuarded() && UnitLaunches.existIn(service)) {
-      // The unit's commands may have replaced the containers. `ContainerGuards` reports a failure.
-      UnitLaunches launches = new UnitLaunches(this, connection, service);
-      Runnable succeed = () -> finishWithExitCode(OcfExitCode.OK, "");
-      schedule(remainingTime().toMillis() / 2, succeed);
-      handleOnAgentThread(
-          launches.list().thenCompose(launches::removePolicies), (all, cause) -> succeed.run());
+      confirmNoPolicy(new UnitLaunches(this, connection, service), MAX_ATTEMPTS);
     } else if (status.isRunning()) {
       finishWithExitCode(OcfExitCode.OK, "");
     } else {
@@ -146,6 +149,46 @@ final class UnitStartOperation extends UnitJobOperation {
       String reason = status.describe() + " after its start" + hint;
       finish(findSignerConflict(service).orElse(AgentResult.error(reason, elapsed())));
     }
+  }
+
+  /**
+   * The unit's commands may have replaced the containers. Under the default guard, {@link
+   * ContainerGuards} only reports an engine that does not answer, and Podman, whose policies have
+   * no effect without its unit for restarts.
+   */
+  private void confirmNoPolicy(UnitLaunches launches, int attempts) {
+    boolean isStrict = !hasGuard(StartGuard.DEFAULT);
+    Runnable succeed = () -> finishWithExitCode(OcfExitCode.OK, "");
+    if (!isStrict) {
+      schedule(remainingTime().toMillis() / 2, succeed);
+    }
+    noteProgress("its engine has not confirmed that its containers have no restart policy");
+    handleOnAgentThread(
+        launches.findRemainingPolicies(),
+        (remaining, cause) -> {
+          Optional<String> problem =
+              cause == null
+                  ? describeRemaining(remaining, isStrict)
+                  : Optional.of(SystemdConnection.errorMessage(cause)).filter(any -> isStrict);
+          if (problem.isEmpty()) {
+            succeed.run();
+          } else if (attempts > 1) {
+            schedule(RETRY_MILLIS, () -> confirmNoPolicy(launches, attempts - 1));
+          } else {
+            String reason =
+                "`%s` has started, but its containers may have a restart policy: %s"
+                    .formatted(unit, problem.get());
+            finish(AgentResult.error(reason, elapsed()));
+          }
+        });
+  }
+
+  private static Optional<String> describeRemaining(List<Launched> remaining, boolean isStrict) {
+    return remaining.stream()
+        .filter(each -> isStrict || !each.usesPodman())
+        .flatMap(each -> each.containers().stream())
+        .map(each -> "`%s` still has one; set `restart: \"no\"`".formatted(each.name()))
+        .findFirst();
   }
 
   private String describeSkip(String condition) {

@@ -53,9 +53,20 @@ public record Examination(
 
   public Duration timeout() {
     return switch (subject.kind()) {
-      case FENCING, COMPOSE -> MAX_TIMEOUT;
+      case FENCING, COMPOSE, DATABASE, RESTART_POLICY, MOUNTS -> MAX_TIMEOUT;
       default ->
           Collections.min(List.of(MAX_TIMEOUT, check().map(CheckConfig::timeout).orElse(TIMEOUT)));
+    };
+  }
+
+  /**
+   * Returns the result of a run that does not end. That shows nothing about a data directory, whose
+   * fault would keep the signer from a node, or about the lines of a file.
+   */
+  public ExaminationResult resultOfHang(String reason) {
+    return switch (subject.kind()) {
+      case DATABASE, RESTART_POLICY, MOUNTS -> ExaminationResult.GAVE_WAY;
+      default -> ExaminationResult.failed(reason);
     };
   }
 

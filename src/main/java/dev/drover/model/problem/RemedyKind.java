@@ -49,6 +49,33 @@ public enum RemedyKind {
   CORRECT_SIGNER_KEY(
       "correct x-drover-validator-address, or the client's key file before a restart",
       "drover resource restart %1$s"),
+  NAME_SHARED_KEY(
+      "if a remote signer keeps the record, set x-drover-remote-signer=true; otherwise name the address, which stops that follower",
+      "drover resource meta %1$s x-drover-validator-address=%2$s"),
+  CORRECT_FOLLOWER_DATABASE(
+      "correct x-drover-data-directory; or give %1$s the signer's directory, and restart it",
+      "drover resource restart %1$s"),
+  CORRECT_SIGNER_DATABASE(
+      "correct x-drover-data-directory; or move %1$s to another node before you change its directory, because its record of votes is in the present one",
+      ""),
+  CONFIRM_SIGNER_DATABASE(
+      "fix the directory of %1$s on %2$s, and then clean it up", "drover resource cleanup %1$s"),
+  COMPARE_DATABASES("make sure yourself that signer and follower use that directory on %1$s", ""),
+  ADD_HANDOVER(
+      "add the handover to the cluster file as docs/validator.md shows; if %1$s signs nothing, give it x-suppress-signer-without-handover with that reason",
+      "drover config apply cluster.yaml"),
+  ADD_KEY_OPTIONS(
+      "name the address and the follower's key file; if a remote signer keeps the record, set x-drover-remote-signer=true instead",
+      "drover resource meta %1$s x-drover-validator-address=KEY_ADDRESS x-drover-follower-key-file=FILE"),
+  ADD_FOLLOWER_KEY_FILE(
+      "name the follower's own key file, by its path on the nodes",
+      "drover resource meta %1$s x-drover-follower-key-file=FILE"),
+  ADD_DATA_DIRECTORY(
+      "name goloop's --node_dir, or the directory that contains CometBFT's blockstore.db, by its path on the nodes",
+      "drover resource meta %1$s x-drover-data-directory=DIRECTORY"),
+  ADD_WATERMARK(
+      "let its unit write a watermark as docs/ethereum.md shows, and name that program; if a remote signer keeps the record, set x-drover-remote-signer=true instead",
+      "drover resource meta %1$s x-drover-watermark-program=FILE"),
   RESTART_OR_DISABLE_MONITOR(
       "if it should exit, give it `monitor: {interval: 10s, enabled: false}`; otherwise repair and restart it",
       "drover resource restart %1$s"),
@@ -174,7 +201,7 @@ public enum RemedyKind {
 
   // Signers
   AWAIT_BLOCK(
-      "check that the chain advances, and that %2$s follows it; an idle chain needs a transaction; without a new block, %1$s can safely resume only on the node that signed last, unless that has rebooted",
+      "check that the chain advances, and that %2$s follows it; an idle chain needs a transaction; `resource move` takes the wait to another node; without a new block, %1$s can safely resume only on the node that signed last, unless that has rebooted",
       ""),
   AWAIT_CHAIN(
       "leave the signer on its node until the chain resumes; if the chain is only idle, send a transaction",
@@ -183,6 +210,7 @@ public enum RemedyKind {
       "let %1$s catch up, or repair its follower or the check of its block time",
       "drover status --full"),
   CORRECT_CLOCKS("correct the clocks, or the check's `block-time`", "drover resource check %1$s"),
+  SYNCHRONIZE_CLOCKS("synchronize the clocks, for example with NTP", ""),
 
   // Fencing
   CONFIRM_FENCING(
@@ -269,6 +297,10 @@ public enum RemedyKind {
       "if this persists, check whether a firewall blocks the replication port %2$s of %1$s",
       "nc -zv %1$s %2$s"),
   TEST_LINK("", "ping %1$s"),
+  REMOVE_RESTART_POLICY("remove that line on %1$s; that restarts nothing", ""),
+  STATE_MOUNTED_PATH(
+      "write that absolute path in its place on %1$s, unless the data that you want is elsewhere",
+      ""),
   REPAIR_EXAMINED(
       "repair that on %1$s; the next examination notices the repair",
       "drover cluster wait --ready 30s"),

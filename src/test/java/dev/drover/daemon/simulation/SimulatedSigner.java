@@ -39,6 +39,9 @@ public final class SimulatedSigner {
 
   /** Votes at the machine's open height. At the height 0, the key is no validator yet. */
   void vote() {
+    if (canSign() && openHeight == 0) {
+      machine.database.openForSigner(cluster.chain);
+    }
     long newestBlock = cluster.chain.heightOn(machine.name);
     if (!canSign()) {
       openHeight = 0;
@@ -46,7 +49,9 @@ public final class SimulatedSigner {
       boolean isRecalled = openHeight == 0 && signedHeights.contains(newestBlock + 1);
       openHeight = newestBlock + 1;
       if (!isRecalled) {
-        signedHeights.add(openHeight);
+        if (!machine.database.isFull) {
+          signedHeights.add(openHeight);
+        }
         cluster.log(machine.name, "votes at the height " + openHeight);
         cluster.votes.add(machine.name, openHeight);
       }

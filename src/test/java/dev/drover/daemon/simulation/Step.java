@@ -127,6 +127,8 @@ public record Step(
     HALT_CHAIN,
     /** The node follows the chain 200 blocks behind, or as many as the argument says. */
     LAG,
+    /** Like {@link #JUMP_CLOCK}, but the clock is corrected at the end of the step. */
+    WRONG_CLOCK,
     /** The node reports the height 0. */
     LOSE_DATABASE,
     /** Stops the daemon in order, and then restarts the machine. */
