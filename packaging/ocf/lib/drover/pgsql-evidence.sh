@@ -1,5 +1,5 @@
 # Proves which WAL sender of the primary serves which node, for the agent pgsql-rejoin. A name proves nothing, because a cloned
-# machine has the same one, and an address may be that of a gateway.
+# machine may have the same one, and an address may be that of a gateway.
 #
 # A standby publishes a time at which the primary has sent a message to its receiver, by the primary's clock. Its sender existed at
 # that time, and has its name. So a sender that was then the only one with this name is the standby's.
@@ -22,7 +22,9 @@ withdraw_claim() { DROVER_TOOL_TIMEOUT=1 "$tools/attrd_updater" --private -n "$S
 # consistent, cannot tell the time, so the primary is asked for it.
 publish_stream() {
   local -x DROVER_TOOL_TIMEOUT=1
-  local claim=${1-} published score
+  local claim=${1-} published score run_id
+  # The primary will confirm the run that the node has published. Another server must get a new one first.
+  [[ ! -e $run/run ]] || find_own_run || return
   claim=${claim:-$(wal_receiver)}
   ask claim claim_of "$this_node"
   ask score score_of "$this_node"
@@ -90,10 +92,11 @@ judge_sender() {
 # identify_sender NODE: sets `sender_of[NODE]` if its sender is verified. Adds the node to `contested` if several have its name.
 identify_sender() {
   local known evidence address alone_at id candidates=()
-  for id in "${standby_senders[@]}"; do
-    [[ ${sender_name[$id]} != "${1:0:MAX_NAME_LENGTH}" ]] || candidates+=("$id")
-  done
   read_sender_note "$1"
+  learn_run "$1" || known=-
+  for id in "${standby_senders[@]}"; do
+    [[ ${sender_name[$id]} != "${name_on[$1]}" ]] || candidates+=("$id")
+  done
   if ((${#candidates[@]} > 1)); then
     alone_at=never
     contested+=("$1")

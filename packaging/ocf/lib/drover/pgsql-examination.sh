@@ -77,12 +77,6 @@ find_weakness_as_primary() {
   problem=$(as_owner timeout 4 "$library/pgsql-swap" lead $nodes) && [[ -n $problem ]] && echo "then $problem"
 }
 
-find_weakness_when_alone() {
-  local answer
-  [[ -n $continue_alone_after && -e $datadir/standby.signal ]] && find_obstacle_to_leaving &&
-    echo "it could not continue alone then, because $answer"
-}
-
 find_obstacle_to_repair() {
   local reason role=primary
   [[ ! -e $datadir/standby.signal ]] || role=standby
@@ -151,41 +145,15 @@ report_backlog() {
   fi
 }
 
-# Sets `answer` to why `stop_waiting` would have no effect, or fails.
-find_obstacle_to_leaving() {
-  answer=$(query "SELECT 'ALTER SYSTEM or start_opts sets synchronous_standby_names; move it to a configuration file' FROM pg_settings
-    WHERE name = 'synchronous_standby_names' AND (source = 'command line' OR sourcefile LIKE '%/postgresql.auto.conf')" 2>/dev/null)
-  as_owner test -w "$pgdata/postgresql.conf" || grep -qF "$alone_file" "$pgdata/postgresql.conf" ||
-    answer="$system_user cannot add a line to $pgdata/postgresql.conf; change its owner"
-  [[ -n $answer ]]
-}
-
-# Says why continue_alone_after has no effect.
-report_idle_parameter() {
-  local -x DROVER_TOOL_TIMEOUT=1
-  local answer
-  if [[ -z $synchronous_names ]] && ! is_alone; then
-    answer='replication is asynchronous; set synchronous_standby_names on every node'
-  elif ! find_obstacle_to_leaving; then
-    read_record
-    [[ $version != "$NO_RECORD" ]] || answer='no standby has been synchronous since it was set'
-  fi
-  [[ -z $answer ]] || notice "continue_alone_after has no effect, because $answer"
-}
-
 examine_primary() {
-  local answer id problem remedy='bring a standby back'
+  local answer id node problem
   answer=$(query "${SURVEY[@]}" 2>/dev/null) && [[ -n $answer ]] || return 0
   read_survey "$answer"
-  [[ -z $continue_alone_after ]] || report_idle_parameter
-  # The parameter takes effect only once a standby has been synchronous, so it cannot end this wait.
-  [[ -n $continue_alone_after ]] || remedy+=", or if it stays away, run \`ALTER SYSTEM SET synchronous_standby_names = ''\` and reload; \
-the parameter continue_alone_after prevents the next such wait"
-  ((${#awaited_senders[@]} >= $(required_standbys "$synchronous_names"))) || report_outage "commits wait for a synchronous standby; $remedy"
+  report_durability
   for id in "${standby_senders[@]}"; do
-    [[ ${sender_address[$id]} != local && -e $run/sender-${sender_name[$id]} ]] || continue
-    problem=$(as_owner timeout 7 "$library/pgsql-swap" follow "${sender_name[$id]}" "${sender_address[$id]}") && [[ -n $problem ]] &&
-      report_obstacle "the primary could not follow ${sender_name[$id]} as a standby: $problem" &
+    [[ ${sender_address[$id]} != local ]] && node=$(node_named "${sender_name[$id]}") || continue
+    problem=$(as_owner timeout 7 "$library/pgsql-swap" follow "$node" "${sender_address[$id]}") && [[ -n $problem ]] &&
+      report_obstacle "the primary could not follow $node as a standby: $problem" &
   done
   wait
 }
@@ -202,7 +170,7 @@ validate() {
   ! is_marked && ! is_rejoining || return "$SUCCESS"
   has_data || fail "$ERROR" "$missing"
   read_control || read_control || fail "$ERROR" "$DAMAGED_CONTROL_FILE"
-  [[ -e $datadir/standby.signal ]] || examine_primary
+  if [[ -e $datadir/standby.signal ]]; then examine_standby; else examine_primary; fi
   if problem=$(first_problem find_{full_disk,other_server,invalid_setting,refused_login,missing_scores,strange_sender,invalid_file,unusable_file}); then
     fail "$ERROR" "$problem"
   elif problem=$(first_problem find_{obstacle_to_repair,weakness_as_primary,weakness_when_alone,lack_of_room}); then

@@ -15,6 +15,19 @@
       <shortdesc lang="en">Connection to the primary</shortdesc>
       <content type="string"/>
     </parameter>
+    <parameter name="replication" unique="0" required="0">
+      <longdesc lang="en">
+        With `synchronous`, commits wait for a standby, and the primary continues alone while none is available. With `strict`, they
+        keep waiting. With `asynchronous`, they never wait, and a failover can lose them. Without this parameter, a database that
+        pgsql-setup has prepared for the first time is synchronous, and any other follows its synchronous_standby_names.
+      </longdesc>
+      <shortdesc lang="en">Mode of replication</shortdesc>
+      <content type="select">
+        <option value="synchronous"/>
+        <option value="strict"/>
+        <option value="asynchronous"/>
+      </content>
+    </parameter>
     <parameter name="rejoin_max_divergence" unique="0" required="0">
       <longdesc lang="en">
         The most bytes of WAL that a rewind may undo. Beyond that, the agent takes a fresh copy, and keeps the whole former data directory.
@@ -91,11 +104,11 @@
     </parameter>
     <parameter name="maxlag" unique="0" required="0">
       <longdesc lang="en">
-        A standby is not promoted if it had not received more than this many bytes of the primary's WAL. With 0, there is no
-        limit.
+        An asynchronous standby is not promoted if it had not received more than this many bytes of the primary's WAL. With 0, there
+        is no limit. The default is 16777216 if `replication` is `asynchronous`, and otherwise 0.
       </longdesc>
       <shortdesc lang="en">Limit for the lag of a standby</shortdesc>
-      <content type="integer" default="0"/>
+      <content type="integer"/>
     </parameter>
     <parameter name="max_silence" unique="0" required="0">
       <longdesc lang="en">
@@ -107,9 +120,9 @@
     </parameter>
     <parameter name="continue_alone_after" unique="0" required="0">
       <longdesc lang="en">
-        With synchronous replication: the seconds without a standby after which the primary stops waiting for one. The cluster first
+        The seconds without a standby after which a synchronous primary stops waiting for one, by default 3. The cluster first
         records that no standby may be promoted, so no acknowledged commit is lost, but there is only one copy until a standby has
-        caught up. Without this parameter, commits wait.
+        caught up. A synchronous_standby_names of your own is strict unless you set this parameter or `replication`.
       </longdesc>
       <shortdesc lang="en">Limit for commits that wait for a standby</shortdesc>
       <content type="integer"/>

@@ -15,42 +15,63 @@ update_score() {
   set_score "$1" "$2"
 }
 
+# Prints the score of another node, or nothing if it stays. The limits of lag apply only to commits that do not wait.
+choose_score() {
+  if is_listed "$1" "$marks ${wanted_marks[*]}" || [[ $waiting = suspended ]]; then
+    echo "$OUTDATED_SCORE"
+  elif is_listed "$1" "${eligible_nodes[*]}" && [[ $do_all_commits_wait = t ]]; then
+    ! is_listed "$1" "${streaming_nodes[*]}" || echo "$STANDBY_SCORE"
+  elif is_listed "$1" "${current_nodes[*]}"; then
+    echo "$STANDBY_SCORE"
+  else
+    echo "$OUTDATED_SCORE"
+  fi
+}
+
 store_scores() {
   local node score updates=()
   update_score "$PRIMARY_SCORE" "$this_node" &
   updates+=($!)
   for node in "${other_nodes[@]}"; do
-    score=$OUTDATED_SCORE
-    if [[ $waiting != suspended ]] && is_listed "$node" "${current_nodes[*]}" && ! is_listed "$node" "$marks"; then score=$STANDBY_SCORE; fi
+    score=$(choose_score "$node")
+    [[ -n $score ]] || continue
     update_score "$score" "$node" &
     updates+=($!)
   done
   await_all "${updates[@]}"
 }
 
-# attend_standbys ANSWER: records and scores all nodes by the answer of the primary.
+# attend_standbys ANSWER: records and scores all nodes by the answer of the primary. The record must have been read before it.
 attend_standbys() {
   local -x DROVER_TOOL_TIMEOUT=3
-  local lock
+  local lock eligible_nodes=() wanted_marks=()
   # A monitor can outlive its daemon, and must not turn the waiting off after a later one has made a standby eligible.
   exec {lock}<"$run"
-  flock -n "$lock" || return
+  flock -w 1 "$lock" || return
   # The promotion is complete, and clients may have written.
-  [[ ! -e $run/former-marks ]] || rm -f "$run/former-marks"
+  [[ ! -e $run/former-record ]] || rm -f "$run/former-record"
   read_survey "$1"
   read_membership || return
+  judge_mode
   judge_waiting
   judge_standbys
   note_synchronous_standbys
   keep_record
   flock -u "$lock"
-  start_guard
+  exec {lock}<&-
+  if has_record && ! is_alone && ! is_waiting_confirmed && [[ $waiting != never ]]; then start_job confirmer confirm_waiting; fi
+  start_watcher
   limit_copy_slots
   store_scores
 }
 
 # Commits that wait for a standby can use up the connections of the agent too. No standby streams.
-attend_without_answer() { attend_standbys "server $(now)000000 f $(configured_value synchronous_standby_names 2>/dev/null)"; }
+attend_without_answer() {
+  local names
+  names=$(configured_value synchronous_standby_names 2>/dev/null)
+  has_drawn_names || is_alone || own_names=$names
+  attend_standbys "server $(now)000000 f $names"
+}
 
 # report_unscored REASON: the examination passes it on to `status`.
 report_unscored() {
@@ -75,6 +96,7 @@ is_stray_server() {
 monitor_primary() {
   if is_probe; then
     take_first_score
+    start_watcher
     return
   elif is_stray_server; then
     note_standby
@@ -101,6 +123,7 @@ monitor_standby() {
   local activity claim
   read -r activity claim <<<"$1"
   note_standby
+  is_probe || keep_run
   if [[ -n $claim ]] || { [[ -z $activity ]] && has_wal_receiver; }; then
     note_streaming
     publish_stream "$claim"
@@ -122,6 +145,7 @@ is_hung() {
 
 monitor_server() {
   local answer code
+  [[ -e $datadir/standby.signal ]] || DROVER_TOOL_TIMEOUT=3 read_record
   answer=$(ask_server)
   code=$?
   # The worker may have stopped the server meanwhile.

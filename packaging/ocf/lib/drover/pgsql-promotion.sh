@@ -64,6 +64,7 @@ before_promotion() {
 
 refuse_promotion() {
   outdate_itself
+  ! is_recorded_primary || ! read_wal_end || publish_data
   fail "$ERROR" "not promoted: $1"
 }
 
@@ -80,9 +81,12 @@ has_more_wal() {
 # Sets `timeline` and `position` as the notification has found them, unless the server has left recovery since.
 recall_position() { { is_parked || [[ -e $datadir/standby.signal ]]; } && read -r timeline position 2>/dev/null <"$run/position"; }
 
-# compare_with NODE running|gone: returns unless that instance has more WAL. Adds it to `matched` if it is on the same timeline.
+# compare_with NODE running|gone: returns unless that instance has more WAL. Adds it to `compared`, and to `matched` if it is on the
+# same timeline.
 compare_with() {
   local theirs their_timeline their_position amounts
+  # This promotion had begun before, and what only the others have was not acknowledged.
+  if is_recorded_primary && [[ ${record[state]} = promoting ]] && is_listed "$1" "$marks" && [[ -e $standby_note ]]; then return; fi
   receive "position of $1" theirs || fail "$ERROR" "not promoted: the cluster does not answer"
   if [[ ! $theirs =~ ^([1-9][0-9]*)#([0-9]+)$ ]]; then
     [[ $2 = gone || $theirs = "$NO_POSITION" ]] || ! is_last_primary "$1" ||
@@ -96,9 +100,9 @@ compare_with() {
   if has_more_wal "$1" "$their_timeline" "$their_position"; then
     ! is_former_primary || write_primary_note damaged
     amounts="$(to_lsn "$their_position") on timeline $their_timeline, against $(to_lsn "$position") on timeline $timeline"
-    refuse_promotion "$1 has more WAL ($amounts); promote that instance, or give up its WAL with \`drover node standby $1\` \
-and \`drover attribute set $this_node master-$resource $STANDBY_SCORE\`"
+    refuse_promotion "$1 has more WAL ($amounts); promote that instance, or give up its WAL with \`$ACCEPT_COMMAND $this_node\`"
   fi
+  compared+=("$1")
   ((their_timeline != timeline)) || matched+=("$1")
 }
 
@@ -116,7 +120,7 @@ require_recent_data() {
     ! is_last_primary "$node" || return 0
   done
   is_chosen_by_operator || refuse_promotion "the last primary may have continued without this standby; bring that primary back, \
-or accept the loss of its commits with \`drover attribute set $this_node master-$resource $STANDBY_SCORE\`"
+or accept the loss of its commits with \`$ACCEPT_COMMAND $this_node\`"
 }
 
 is_in_production() { find_postmaster && read_control && [[ $state = 'in production' ]]; }
@@ -177,9 +181,21 @@ take_highest_score() {
   await_all "${updates[@]}"
 }
 
-# If the node fails before the scores are stored, no client has reached the server, and its promotion counts as a stray one.
+# compare_with_others NODES
+compare_with_others() {
+  local node presence
+  while read -r node presence; do compare_with "$node" "$presence"; done <"$run/rivals"
+  # The last primary may have stopped in an earlier transition.
+  for node in $1; do
+    if [[ -n ${requests[position of $node]-} ]] || ! is_last_primary "$node"; then continue; fi
+    ask "position of $node" published_by "$node"
+    compare_with "$node" gone
+  done
+}
+
+# If the node fails before the scores are stored, no client has reached the server. Without a record, its promotion counts as a stray one.
 promote() {
-  local score nodes node presence withdrawal matched=()
+  local score nodes node withdrawal compared=() matched=()
   if ! is_held || is_parked; then end_worker; fi
   ! is_held || is_parked ||
     fail "$ERROR" "the instance is still $(<"$run/phase"); ban its promotion while the attribute $resource-rejoin is defined"
@@ -194,25 +210,23 @@ promote() {
   nodes=${nodes//$'\n'/ }
   if [[ $score != "$PRIMARY_SCORE" ]] || ! is_in_production; then
     ! receive mark _ || fail "$ERROR" "not promoted: the last primary may have acknowledged commits without this instance; bring that \
-primary back, or accept their loss with \`drover attribute unset $this_node $MARK_ATTRIBUTE\`"
+primary back, or accept their loss with \`$ACCEPT_COMMAND $this_node\`"
     [[ -e $run/rivals ]] || fail "$ERROR" "not promoted: there was no notification; give the clone the option \`notify: true\`"
-    while read -r node presence; do compare_with "$node" "$presence"; done <"$run/rivals"
-    # The last primary may have stopped in an earlier transition.
-    for node in $nodes; do
-      if [[ -n ${requests[position of $node]-} ]] || ! is_last_primary "$node"; then continue; fi
-      ask "position of $node" published_by "$node"
-      compare_with "$node" gone
-    done
-    require_recent_data "$score" "$nodes"
+    if ! is_accepted; then
+      compare_with_others "$nodes"
+      require_eligible_data "$score" "$nodes"
+    fi
   fi
   "$tools/attrd_updater" --private -n "$POSITION_ATTRIBUTE" -D &
   withdrawal=$!
   record_promotion "$nodes" || fail "$ERROR" "not promoted: the cluster has not recorded that the other nodes are not eligible"
-  restore_waiting
+  note_naming
+  close_server
+  rm -f "$run/awaited"
   make_writable || fail_with_cause "$ERROR" "the promotion has failed"
   [[ $score = "$PRIMARY_SCORE" ]] || take_highest_score "$nodes" || fail "$ERROR" "the promotion scores could not be stored"
   wait "$withdrawal"
-  rm -f "$run"/{failure,outdated,position,former-marks,synchronous} "$standby_note" "$primary_note"
+  rm -f "$run"/{failure,outdated,position,former-record,synchronous} "$standby_note" "$primary_note"
   end_progress
   return "$SUCCESS"
 }

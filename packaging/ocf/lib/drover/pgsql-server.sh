@@ -8,7 +8,9 @@ pghost=${OCF_RESKEY_pghost:-/var/run/postgresql}
 pgport=${OCF_RESKEY_pgport:-5432}
 system_user=${OCF_RESKEY_system_user:-postgres}
 start_opts=${OCF_RESKEY_start_opts-}
+replication=${OCF_RESKEY_replication-}
 maxlag=${OCF_RESKEY_maxlag:-0}
+[[ $replication != asynchronous ]] || maxlag=${OCF_RESKEY_maxlag:-16777216}
 max_silence=${OCF_RESKEY_max_silence:-60}
 max_recovery_time=${OCF_RESKEY_max_recovery_time:-30}
 continue_alone_after=${OCF_RESKEY_continue_alone_after-}
@@ -39,6 +41,8 @@ HINDERED=77    # the data is not at fault, so the agent keeps trying, and report
 NO_CONNECTION=2
 
 OLDEST_VERSION=13
+# pgsql-setup gives this setting to the user of a new database, whose copies inherit it.
+NEW_DATABASE_SETTING=drover.replication=synchronous
 # Begins the names of the slots of pgsql-retain.
 COPY_SLOT_PREFIX=drover_copy_
 

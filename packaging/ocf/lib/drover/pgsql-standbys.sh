@@ -13,10 +13,15 @@ MAX_NAME_LENGTH=63
 SURVEY=(
   "SELECT 'sender', pid, (extract(epoch FROM backend_start) * 1e6)::bigint, coalesce(host(client_addr), 'local'), $IS_STANDBY,
       state = 'streaming', sync_priority > 0, sync_state IN ('sync', 'quorum'), coalesce(flush_lsn - '0/0', 0),
-      pg_current_wal_lsn() - coalesce(write_lsn, '0/0'), application_name
+      coalesce(replay_lsn - '0/0', 0), pg_current_wal_lsn() - coalesce(write_lsn, '0/0'), application_name
     FROM pg_stat_replication WHERE NOT pg_is_in_recovery() AND state IS NOT NULL ORDER BY pid"
   "SELECT 'copy', active_pid, pg_current_wal_lsn() - restart_lsn FROM pg_replication_slots
     WHERE NOT pg_is_in_recovery() AND temporary AND starts_with(slot_name, '$COPY_SLOT_PREFIX') AND restart_lsn IS NOT NULL"
+  "SELECT 'data', (pg_control_system()).system_identifier, left(pg_walfile_name(pg_current_wal_lsn()), 8), pg_current_wal_flush_lsn() - '0/0',
+      (pg_control_checkpoint()).checkpoint_lsn - '0/0', (SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep')
+    WHERE NOT pg_is_in_recovery()"
+  "SELECT 'files', $IS_NEW_DATABASE, $IS_OVERRIDDEN, NOT $ARE_FILES_REJECTED, $OWN_SETTING
+    FROM pg_settings WHERE name = 'synchronous_standby_names' AND NOT pg_is_in_recovery()"
   "SELECT 'server', (extract(epoch FROM clock_timestamp()) * 1e6)::bigint,
       current_setting('synchronous_commit') NOT IN ('off', 'local') AND NOT EXISTS (SELECT FROM pg_db_role_setting, unnest(setconfig) AS setting
         WHERE setting ~* '^synchronous_commit=(local|off?|f|n|0)'),
@@ -24,24 +29,33 @@ SURVEY=(
     WHERE NOT pg_is_in_recovery()"
 )
 
-declare -A sender_start=() sender_address=() sender_name=() sender_flush=() sender_lag=() sender_of=() copy_slots=()
+declare -A sender_start=() sender_address=() sender_name=() sender_flush=() sender_replay=() sender_lag=() sender_of=() copy_slots=()
 # Lists of senders: those of standbys, that have caught up, that could acknowledge a commit, and that the primary waits for.
 standby_senders=() streaming_senders=() acknowledging_senders=() awaited_senders=()
+# A server that does not answer leaves these as they are. Each condition is t or f.
+server_identity='' flush_position=0 waiting_commits=0 is_new_database='' is_overridden='' are_files_usable='' own_names=''
 
 # read_survey ANSWER: fills these variables. Also sets `server_time`, `synchronous_names`, and `do_all_commits_wait` to t or f.
 read_survey() {
-  local kind fields id start address is_standby is_streaming can_acknowledge is_awaited flush lag name
+  local kind fields id start address is_standby is_streaming can_acknowledge is_awaited flush replay lag name
   while read -r kind fields; do
     case $kind in
       sender)
-        read -r id start address is_standby is_streaming can_acknowledge is_awaited flush lag name <<<"$fields"
-        sender_start[$id]=$start sender_address[$id]=$address sender_name[$id]=$name sender_flush[$id]=$flush sender_lag[$id]=$lag
+        read -r id start address is_standby is_streaming can_acknowledge is_awaited flush replay lag name <<<"$fields"
+        sender_start[$id]=$start sender_address[$id]=$address sender_name[$id]=$name
+        sender_flush[$id]=$flush sender_replay[$id]=$replay sender_lag[$id]=$lag
         [[ $is_standby = f ]] || standby_senders+=("$id")
         [[ $is_streaming = f ]] || streaming_senders+=("$id")
         [[ $can_acknowledge = f ]] || acknowledging_senders+=("$id")
         [[ $is_awaited = f ]] || awaited_senders+=("$id")
         ;;
       copy) copy_slots[${fields% *}]=${fields#* } ;;
+      data)
+        read -r server_identity server_timeline flush_position checkpoint_position waiting_commits <<<"$fields"
+        printf -v server_identity %u "$server_identity"
+        server_timeline=$((16#$server_timeline))
+        ;;
+      files) read -r is_new_database is_overridden are_files_usable own_names <<<"$fields" ;;
       server) read -r server_time do_all_commits_wait synchronous_names <<<"$fields" ;;
     esac
   done <<<"$1"
@@ -72,9 +86,9 @@ find_strangers() {
     problem+=" that client, so no standby is promoted; stop it, or give it an application_name that synchronous_standby_names does not match"
   done
   for node in "${contested[@]:0:1}"; do
-    problem="several replicas have the name $node, at"
+    problem="several replicas have the name ${name_on[$node]}, at"
     for id in "${standby_senders[@]}"; do
-      [[ ${sender_name[$id]} != "${node:0:MAX_NAME_LENGTH}" ]] || problem+=" ${sender_address[$id]},"
+      [[ ${sender_name[$id]} != "${name_on[$node]}" ]] || problem+=" ${sender_address[$id]},"
     done
     problem+=" so that node is not promoted; give the replica outside the cluster another application_name"
   done
@@ -104,7 +118,9 @@ await_barrier() {
 find_barrier() {
   local situation noted node
   situation="$waiting ${#strangers[@]} ${acknowledging_senders[*]} /"
-  for node in "${other_nodes[@]}"; do situation+=" ${sender_of[$node]-}-"; done
+  for node in "${other_nodes[@]}"; do situation+=" ${sender_of[$node]-}-${run_on[$node]}"; done
+  ! was_unmonitored || situation+=" $version"
+  situation+=" ($synchronous_names)"
   if { read -r barrier noted <"$run/barrier"; } 2>/dev/null && [[ $noted = "$situation" ]]; then return; fi
   barrier=''
   rm -f "$run/barrier"

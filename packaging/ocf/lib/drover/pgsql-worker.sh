@@ -106,14 +106,30 @@ resume_recovery() {
   remove_hold_attribute && forget_hold && park
 }
 
+# Data in the middle of a repair cannot be started.
+end_hold_of_accepted_data() {
+  ! is_marked && ! is_locked && ! find_postmaster && read_control || return 0
+  if is_crashed_primary; then
+    resume_recovery
+  elif is_stopped_primary; then
+    read_position
+    is_former_primary || note_primary
+    remove_hold_attribute && forget_hold && park
+  else
+    start_held_standby
+  fi
+}
+
 work() {
   # In a switchover, synchronous commits wait for the start of a parked instance.
   if is_parked; then set_claim "$NO_STREAM" & else find_and_publish_stream; fi
   # A daemon that restarts forgets a failed fencing.
   if is_left_behind || DROVER_TOOL_TIMEOUT=3 has_fencing_failed_since_stream; then end_trust; fi
   ! is_outdated "$this_node" || note_outdated
+  is_parked || seek_promotion
   if is_parked; then
     unpark
+    ! is_parked || seek_promotion
   elif is_older "$run/interrupted" "$TAKEOVER_TIMEOUT" && is_last_primary "$this_node"; then
     resume_recovery
   elif is_ready && ! is_detached && lacks_limits; then

@@ -5,6 +5,21 @@ marks() { (cd "$CLUSTER" && compgen -G 'node?/ineligible-db' | cut -d/ -f1 | pas
 is_waiting_on() { [ -n "$(sql "$1" 'SHOW synchronous_standby_names')" ]; }
 has_left() { monitor_primary "$1" && ! is_waiting_on "$1"; }
 
+# write_as_leader FLAGS NOTE MARK NODE…: what the leader writes by itself, or for an operator.
+write_as_leader() {
+  local node
+  for node in "${@:4}"; do echo "$3" >"$CLUSTER/$node/ineligible-db"; done
+  echo "0-0-$1[$2]$EPOCHREALTIME" >"$CLUSTER/version"
+}
+present_note() { sed 's/.*\[\(.*\)].*/\1/' "$CLUSTER/version"; }
+# release_primary STANDBY
+release_primary() { write_as_leader released- "$(present_note)" true "$1"; }
+# accept_data NODE OTHER
+accept_data() {
+  rm -f "$CLUSTER/$1/ineligible-db"
+  write_as_leader '' accepted true "$2"
+}
+
 start_pair_that_may_continue() {
   parameters=(continue_alone_after=1)
   make_synchronous
@@ -43,8 +58,8 @@ case_standby-of-a-primary-that-was-alone-is-not-promoted-whatever-its-score() {
   echo 1000 >"$CLUSTER/node2/master-db"
   parameters=()
   takeover_returns 1
-  require "the refusal names no command" has_logged node2 'drover attribute unset node2 ineligible-db'
-  rm "$CLUSTER/node2/ineligible-db"
+  require "the refusal names no command" has_logged node2 'drover resource accept-data db node2'
+  accept_data node2 node1
   takeover_returns 0
 }
 
@@ -59,7 +74,7 @@ case_deposed-primary-that-was-started-by-hand-does-not-take-the-record() {
   echo 1001 >"$CLUSTER/node1/master-db"
   returns 1 node1 monitor OCF_RESKEY_CRM_meta_{interval=1000,role=Promoted}
   expect "the marks" "$(marks)" node1
-  echo void | tee "$CLUSTER"/node{1,2}/ineligible-db >/dev/null
+  write_as_leader '' void void node1 node2
   rm "$(data node1).rejoin/standby"
   monitor_primary node1
   expect "the marks after a restore of the cluster" "$(marks)" node2
@@ -70,7 +85,7 @@ case_does-not-continue-alone-before-that-is-recorded() {
   touch "$CLUSTER/leaderless"
   cut_replication
   monitor_primary node1
-  touch -d '-1 hour' "$(state_file node1 unacknowledged)"
+  touch -d '-1 hour' "$(state_file node1 absent-node2)"
   refute "node1 continues without a leader" has_left node1
   rm "$CLUSTER/leaderless"
   eventually "node1 does not continue alone" has_left node1
@@ -126,15 +141,16 @@ case_restart-begins-with-the-waiting() {
   eventually "node1 does not continue alone" has_left node1
 }
 
-case_removing-the-parameter-restores-the-waiting-and-then-removes-the-record() {
+case_strict-primary-that-is-alone-waits-again-when-the-standby-has-returned() {
   continue_alone
   parameters=()
-  monitor_primary node1
-  eventually "commits do not wait" is_waiting_on node1
-  expect "the marks" "$(marks)" node2
   lead node1
   settle node1 node2
-  refute "the record remains" test -e "$CLUSTER/version"
+  cut_replication
+  monitor_primary node1
+  touch -d '-1 hour' "$(state_file node1 absent-node2)"
+  refute "a strict primary continues alone" has_left node1
+  expect "the marks" "$(marks)" ''
 }
 
 case_alter-system-makes-the-standby-ineligible() {
@@ -144,11 +160,11 @@ case_alter-system-makes-the-standby-ineligible() {
   eventually "the setting is not in force" has_left node1
   monitor_primary node1
   expect "the marks and scores" "$(marks) $(scores)" 'node2 1001 -1000'
-  examination_says 0 node1 'continue_alone_after has no effect, because replication is asynchronous'
+  examination_says 0 node1 'commits do not wait for a standby, so none is promoted, because ALTER SYSTEM'
   sql node1 "ALTER SYSTEM SET synchronous_standby_names = 'node2'"
   server node1 reload
   settle node1 node2
-  examination_says 0 node1 'continue_alone_after has no effect, because ALTER SYSTEM'
+  examination_says 0 node1 'cannot change for which standby its commits wait, because ALTER SYSTEM'
   sql node2 "ALTER SYSTEM SET synchronous_standby_names = 'node1'"
   server node2 reload
   examination_says 1 node2 'could not continue alone then, because ALTER SYSTEM'
@@ -168,7 +184,7 @@ case_lag-does-not-make-a-synchronous-standby-ineligible() {
   kill -STOP "$(sql node2 'SELECT pid FROM pg_stat_wal_receiver')"
   sql node1 'SET synchronous_commit = local; CREATE TABLE filler AS SELECT generate_series(1, 1000)'
   monitor_primary node1
-  expect "the marks and scores" "$(marks) $(scores)" ' 1001 -1000'
+  expect "the marks and scores" "$(marks) $(scores)" ' 1001 1000'
 }
 
 case_restores-a-mark-that-was-removed-while-it-is-alone() {
@@ -196,14 +212,86 @@ case_failed-promotion-leaves-the-former-primary-eligible() {
 
 has_attribute() { [ "$(attribute "$1" "$2")" = "$3" ]; }
 
-case_going-back-to-an-agent-without-the-parameter-restores-the-waiting() {
-  cp -a "$OCF" "$ROOT/ocf"
-  OCF=$ROOT/ocf
-  continue_alone
-  sed -i /continue_alone_after/d "$OCF/lib/drover/pgsql-metadata.xml"
-  eventually "commits do not wait" is_waiting_on node1
-  eventually "the other agent could promote node2" has_attribute node2 db-rejoin not-eligible
-  lead node1
-  eventually "node2 stays banned" has_attribute node2 db-rejoin ''
+case_standby-stays-eligible-while-commits-wait() {
+  start_pair_that_may_continue
+  parameters=(continue_alone_after=3600)
+  cut_replication
+  monitor_primary node1
+  require "commits do not wait" is_waiting_on node1
+  expect "the marks and scores" "$(marks) $(scores)" ' 1001 1000'
+}
+
+case_change-to-asynchronous-ends-the-record() {
+  start_pair_that_may_continue
+  reconfigure node1
+  reconfigure node2
+  settle node1 node2
+  eventually "commits still wait" has_left node1
+  monitor_primary node1
+  examination_says 0 node1 'continue_alone_after has no effect, because replication is asynchronous'
+  expect "the marks and scores" "$(marks) $(scores)" ' 1001 1000'
+  refute "the record remains" test -e "$CLUSTER/version"
+}
+
+case_names-a-mistyped-setting-that-keeps-commits-waiting() {
+  start_pair_that_may_continue
+  set_option node1 'work_men = 8MB'
+  cut_replication
+  monitor_primary node1
+  touch -d '-1 hour' "$(state_file node1 absent-node2)"
+  monitor_primary node1
   expect "the marks" "$(marks)" ''
+  examination_says 1 node1 '^drover-outage:commits wait.*ignores a reload'
+  sed -i /work_men/d "$(data node1)/postgresql.conf"
+  eventually "node1 does not continue alone" has_left node1
+}
+
+case_reports-commits-that-do-not-wait() {
+  start_pair_that_may_continue
+  sql node1 'ALTER ROLE ALL SET synchronous_commit = local'
+  examination_says 0 node1 '^drover-notice:synchronous_commit is'
+}
+
+case_record-of-the-last-release-gets-the-data-without-a-mark() {
+  start_pair_that_may_continue
+  echo 0-7-abc >"$CLUSTER/version"
+  rm "$(state_file node1 awaited)" "$(state_file node1 run-on-node2)" "$CLUSTER/node2/db-run"
+  monitor_primary node1
+  expect "the marks beside an earlier agent" "$(marks) $(scores)" ' 1001 1000'
+  attempt node2
+  eventually "the run is not confirmed" is_confirmed_without_mark
+  lose_power node1
+  takeover_returns 0
+}
+is_confirmed_without_mark() { monitor_primary node1 && [[ -z $(marks) && $(present_note) = *,$(cut -d ' ' -f 1 "$CLUSTER/node2/db-run") ]]; }
+
+stall_standby() {
+  receiver=$(sql node2 'SELECT pid FROM pg_stat_wal_receiver')
+  kill -STOP "$receiver"
+  insert node1 "$1" &
+  eventually "the commit does not wait" answers node1 "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'" 1
+}
+
+case_leaves-a-slow-standby-and-delays-the-return-of-one-that-flaps() {
+  local receiver left_at
+  start_pair_that_may_continue
+  stall_standby b
+  eventually "node1 does not leave" has_left node1
+  wait $!
+  kill -CONT "$receiver"
+  settle node1 node2
+  stall_standby c
+  eventually "node1 does not leave again" has_left node1
+  wait $!
+  require "no delay is announced" has_logged node1 'must stream for 30 s'
+  read -r left_at _ <"$(state_file node1 left)"
+  echo "$left_at 3600" >"$(state_file node1 left)"
+  kill -CONT "$receiver"
+  eventually "node2 does not catch up" has_rows node2 'a b c'
+  for _ in 1 2 3; do
+    attempt node2
+    require "node1 returns at once" has_left node1
+  done
+  echo "$left_at 1" >"$(state_file node1 left)"
+  settle node1 node2
 }

@@ -509,7 +509,7 @@ case_checks-show-lag-a-lost-stream-and-waiting-commits() {
 case_rejects-invalid-parameters() {
   local parameter
   for parameter in rejoin_source= 'rejoin_source=host=a password=hunter2' rejoin_max_divergence=1GB rejoin_stall_timeout=0 \
-    maxlag=16MB max_silence=1min max_recovery_time=0 continue_alone_after=true pgport=x CRM_meta_promoted_max=2; do
+    maxlag=16MB max_silence=1min max_recovery_time=0 continue_alone_after=true replication=sync pgport=x CRM_meta_promoted_max=2; do
     parameters=("$parameter")
     returns 2 node1 start
     returns 7 node1 monitor

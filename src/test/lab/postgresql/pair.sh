@@ -140,14 +140,14 @@ start_pair() {
 # Ends all processes that work in the node's directory, and forgets what a reboot forgets.
 lose_power() {
   local processes job group
-  for job in worker:work announcer:announce guard:guard archiver:archive; do
+  for job in worker:work announcer:announce watcher:watch_commits confirmer:confirm_waiting archiver:archive; do
     group=$(cat "$ROOT/$1"/run/*/"${job%:*}" 2>/dev/null) && grep -qsxz "${job#*:}" "/proc/$group/cmdline" && { kill -KILL -- "-$group" || true; }
   done
   while processes=$(find /proc/[0-9]*/cwd -maxdepth 0 -lname "$ROOT/$1/*" 2>/dev/null | cut -d/ -f3) || true; [ -n "$processes" ]; do
     # shellcheck disable=SC2086 # one word for each process
     kill -KILL $processes 2>/dev/null || true
   done
-  rm -rf "$ROOT/$1"/run/* "$ROOT/$1"/.s.PGSQL.* "$CLUSTER/$1"/{db-rejoin,db-stream,progress-db,lsn_location-db}
+  rm -rf "$ROOT/$1"/run/* "$ROOT/$1"/.s.PGSQL.* "$CLUSTER/$1"/{db-rejoin,db-stream,db-run,db-data,outage-db,progress-db,lsn_location-db}
 }
 
 has_no_standby() { [ -z "$(sql node1 'SELECT pg_terminate_backend(pid) FROM pg_stat_replication')" ] && ! check node2 streaming 2>/dev/null; }
@@ -277,8 +277,10 @@ is_examined_as() {
   agent "$2" validate-all || code=$?
   ((code == $1)) && has_logged "$2" "$3"
 }
+# The notices about the mode of an existing database have cases of their own.
+findings() { grep -v '^drover-notice:.*resource update db replication=' "$ROOT/$1/agent.log" || true; }
 expect_no_problem() {
   : >"$ROOT/$1/agent.log"
   returns 0 "$1" validate-all
-  expect "the examination of $1" "$(<"$ROOT/$1/agent.log")" ''
+  expect "the examination of $1" "$(findings "$1")" ''
 }

@@ -137,7 +137,7 @@ case_standby-that-was-cut-off-waits-for-an-operator() {
   lose_power node1
   rm "$CLUSTER/leaderless"
   takeover_returns 1
-  require "the refusal names no command" has_logged node2 'drover attribute set node2 master-db 1000'
+  require "the refusal names no command" has_logged node2 'drover resource accept-data db node2'
   restart node2
   expect "the scores" "$(scores)" '1001 -1000'
   echo 1000 >"$CLUSTER/node2/master-db"
@@ -267,7 +267,7 @@ case_third-node-with-more-wal-prevents-a-promotion-until-it-is-stopped() {
   echo "1#$((1 << 32))" >"$CLUSTER/node3/lsn_location-db"
   notified=node2 announce node2 active_uname='node2 node3'
   returns 1 node2 promote
-  require "the refusal names no way out" has_logged node2 'drover node standby node3'
+  require "the refusal names no way out" has_logged node2 'drover resource accept-data db node2'
   restart node2
   echo 1000 >"$CLUSTER/node2/master-db"
   notified=node2 announce node2 active_uname='node2 node3' stop_uname=node3

@@ -82,7 +82,7 @@ start_pair_over_tcp() {
 }
 
 # A busy standby may not answer in time.
-has_no_finding() { : >"$ROOT/$1/agent.log" && agent "$1" validate-all && [ ! -s "$ROOT/$1/agent.log" ]; }
+has_no_finding() { : >"$ROOT/$1/agent.log" && agent "$1" validate-all && [ -z "$(findings "$1")" ]; }
 
 case_primary-examines-whether-it-could-follow() {
   start_pair_over_tcp
@@ -121,11 +121,17 @@ case_reports-commits-that-wait() {
   make_synchronous
   start_monitored_pair
   cut_replication
-  examination_says 0 node1 "^drover-outage:commits wait for a synchronous standby.*ALTER SYSTEM SET synchronous_standby_names = ''"
-  sql node1 "ALTER SYSTEM SET synchronous_standby_names = ''"
-  server node1 reload
+  examination_says 0 node1 '^drover-outage:commits wait for a synchronous standby'
+  release_primary node2
   insert node1 b
   expect_no_problem node1
+}
+
+case_names-the-slots-that-a-failover-would-lose() {
+  start_monitored_pair
+  sql node1 "SELECT pg_create_physical_replication_slot(name) FROM unnest(ARRAY['backup', 'both']) AS name" >/dev/null
+  sql node2 "SELECT pg_create_physical_replication_slot('both')" >/dev/null
+  examination_says 0 node2 '^drover-notice:.* would lose the replication slots backup;'
 }
 
 case_set-up-does-not-log-the-password() {

@@ -48,6 +48,8 @@ public final class ClusterRestoration {
   private static final ConfigurationOverride NO_MAINTENANCE = MAINTENANCE.removal();
 
   /** The shortest time for which an override can be made. */
+  private static final int MAX_PAUSE_POLLS = 25;
+  private static final Duration PAUSE_POLL_INTERVAL = Duration.ofMillis(200);
   private static final long MIN_OVERRIDE_MS = 1000;
 
   private final ClusterStore store;
@@ -133,6 +135,9 @@ public final class ClusterRestoration {
         "the restore is incomplete, and the cluster may stay in maintenance mode\nhint: run the command again");
     long index = changeMaintenance(MAINTENANCE);
     try {
+      if (plan.records().stream().anyMatch(EligibilityRecord::exists)) {
+        index = awaitPausedRecords(plan);
+      }
       if (!isUnchanged(present)) {
         changeMaintenance(formerMaintenance);
         return CommandResponse.rejected(
@@ -224,6 +229,25 @@ public final class ClusterRestoration {
       }
       store.timer().pause(ForecastRetry.DELAY);
     }
+  }
+
+  /**
+   * Returns the index of the configuration once the leader has noted the maintenance in the records.
+   * An older leader never does.
+   */
+  private long awaitPausedRecords(RestorePlan plan) throws IOException, InputException {
+    for (int attempt = 0; attempt < MAX_PAUSE_POLLS; attempt++) {
+      List<ConfigurationOverride> overrides =
+          ClusterBackup.of(store.request(new ExportState())).overrides();
+      if (plan.records().stream()
+          .map(record -> EligibilityRecord.of(overrides, record.primitive()))
+          .allMatch(record -> !record.exists() || record.isPaused())) {
+        break;
+      }
+      store.timer().pause(PAUSE_POLL_INTERVAL);
+    }
+    store.read();
+    return store.shown().index();
   }
 
   private void voidEligibility(RestorePlan plan) throws IOException {

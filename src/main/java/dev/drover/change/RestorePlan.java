@@ -1,5 +1,6 @@
 package dev.drover.change;
 
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
@@ -50,7 +51,7 @@ public record RestorePlan(
         ListedNodes.applyTo(
             new ShownConfiguration(0, backup.configuration()).configuration(), nodes);
     List<EligibilityRecord> records =
-        findRecords(present, backup).stream()
+        findRecords(present, backup, configuration).stream()
             .filter(record -> configuration.findResource(record.primitive()).isPresent())
             .toList();
     List<ConfigurationOverride> overrides = new ArrayList<>();
@@ -110,10 +111,16 @@ public record RestorePlan(
     return overrides.stream().filter(each -> each.owner() == null).toList();
   }
 
-  private static List<EligibilityRecord> findRecords(ClusterBackup present, ClusterBackup backup) {
-    return Stream.concat(present.overrides().stream(), backup.overrides().stream())
-        .filter(EligibilityRecord::isVersion)
-        .map(EligibilityRecord::primitiveOf)
+  /** A backup may be older than the first record of its agent. */
+  private static List<EligibilityRecord> findRecords(
+      ClusterBackup present, ClusterBackup backup, Configuration configuration) {
+    Stream<String> recorded =
+        Stream.concat(present.overrides().stream(), backup.overrides().stream())
+            .filter(EligibilityRecord::isVersion)
+            .map(EligibilityRecord::primitiveOf);
+    Stream<String> recording =
+        configuration.allResources().filter(EligibilityRecord::isKeptBy).map(ResourceConfig::id);
+    return Stream.concat(recorded, recording)
         .distinct()
         .map(primitive -> EligibilityRecord.of(present.overrides(), primitive))
         .toList();
@@ -177,7 +184,7 @@ public record RestorePlan(
     records.forEach(
         record ->
             lines.add(
-                "Eligibility:\n  no node is eligible for the promotion of %s, until its primary renews the record"
+                "Eligibility:\n  no node is eligible for the promotion of %s, until its primary renews the record, or all its servers have compared their data"
                     .formatted(record.primitive())));
     if (hasNewRules) {
       int files = new StoredRules(backup.rules()).withoutStamp().entries().size();

@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.controller.OperationTracker.PendingOperation;
 import dev.drover.controller.dispatch.ActionDispatcher;
 import dev.drover.controller.dispatch.EventLine;
@@ -213,6 +214,11 @@ public final class ClusterController implements ControlledCluster {
     return latestTransition == null
         ? JudgedExaminations.NONE
         : latestTransition.decision().assessment().examinations();
+  }
+
+  /** Returns what the latest decision has found; empty before the first one. */
+  public Optional<ClusterAssessment> assessment() {
+    return Optional.ofNullable(latestTransition).map(latest -> latest.decision().assessment());
   }
 
   /** Returns the execution policy of the latest transition; empty before the first one. */

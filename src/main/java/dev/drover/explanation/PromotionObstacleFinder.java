@@ -93,17 +93,10 @@ final class PromotionObstacleFinder {
     boolean areAllMarked =
         context.nodesFor(clone).stream()
             .allMatch(each -> context.attributesOf(each).containsKey(mark));
-    boolean hasNegativeScore =
-        candidate.terms().stream()
-            .anyMatch(
-                term ->
-                    term.cause() instanceof AgentScore agent
-                        && agent.isSet()
-                        && term.score().isNegative());
     Remedy safeStep =
         areAllMarked ? RemedyKind.FIND_LATEST_DATA.of() : RemedyKind.RETURN_PRIMARY.of(primitive);
     return safeStep.followedBy(
-        IneligibilityAttribute.remedyAcceptingLoss(primitive, node, hasNegativeScore));
+        RemedyKind.ACCEPT_LOST_DATA.of(node, primitive));
   }
 
   /** A cloned group is promoted only where all its members run. */

@@ -690,6 +690,14 @@ public sealed interface OperatorRequest {
       @Nullable String node)
       implements OperatorRequest, Change {}
 
+  /** Lets a database be promoted with the data of a node, and with no other. */
+  @Verb("accept-data")
+  record AcceptData(String resource, String node) implements OperatorRequest, Change {}
+
+  /** Ends a primary's wait for a standby. */
+  @Verb("continue-alone")
+  record ContinueAlone(String resource) implements OperatorRequest, Change {}
+
   /**
    * Confirms that a node is off.
    *

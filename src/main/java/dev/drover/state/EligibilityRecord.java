@@ -1,5 +1,10 @@
 package dev.drover.state;
 
+import dev.drover.model.AgentId;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.fact.AgentTrait;
+import dev.drover.state.RecordVersion.Flag;
+import java.util.Set;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.problem.ProblemText;
@@ -16,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Records on which nodes a primitive must not be promoted. The record consists of overrides: a mark
  * is a node attribute, and the version is stored like a cluster option that no rule reads.
  *
- * @param version {@link #NO_VERSION} if there is no record; marks bind even then
+ * @param version a {@link RecordVersion}, or {@link #NO_VERSION} if there is no record; marks bind even then
  * @param marks the overrides that mark nodes
  */
 public record EligibilityRecord(
@@ -70,15 +75,24 @@ public record EligibilityRecord(
         : IneligibilityAttribute.primitiveOf(part.name());
   }
 
-  /**
-   * Returns a version that no record has had.
-   *
-   * @param loss identifies the latest accepted loss of the log to which the version is written
-   * @param index the index of the present configuration
-   * @param id a random word, because a new cluster repeats the indexes of a lost one
-   */
-  public static String newVersion(long loss, long index, String id) {
-    return loss + "-" + index + "-" + id;
+  /** Whether the agent of a resource keeps a record, even if it has none at present. */
+  public static boolean isKeptBy(ResourceConfig resource) {
+    AgentId agent = resource.agent();
+    return agent != null && AgentTrait.RECORDS_ELIGIBILITY.appliesTo(agent);
+  }
+
+  /** Returns what the agent has noted about the eligible data; empty if nothing. */
+  public String note() {
+    return RecordVersion.noteOf(version);
+  }
+
+  /** Returns the flags of the version, in a set that the caller may change. */
+  public Set<Flag> flags() {
+    return RecordVersion.flagsOf(version);
+  }
+
+  public boolean isPaused() {
+    return flags().contains(Flag.PAUSED);
   }
 
   public boolean exists() {
@@ -111,6 +125,19 @@ public record EligibilityRecord(
   /** Returns the changes that mark further nodes. */
   public List<ConfigurationOverride> toAddition(String newVersion, Collection<String> nodes) {
     return toChanges(newVersion, nodes, "true");
+  }
+
+  /** Returns the changes that mark nodes which have no mark, for the time without management. */
+  public List<ConfigurationOverride> toPause(String newVersion, Collection<String> nodes) {
+    return toChanges(newVersion, nodes, IneligibilityAttribute.UNMANAGED);
+  }
+
+  /** Returns the changes that remove a node's mark, and leave the version. */
+  public List<ConfigurationOverride> toRemovalOfMark(String node) {
+    return marks.stream()
+        .filter(mark -> mark.target().equals(node))
+        .map(ConfigurationOverride::removal)
+        .toList();
   }
 
   /** Returns the changes that void the record: they mark all nodes. The version comes first. */
@@ -170,9 +197,10 @@ public record EligibilityRecord(
   public String explainVoiding() {
     return """
         The record of the nodes that are eligible for the promotion of %1$s may be outdated, so it \
-        was voided. A primary that still runs renews it by itself; otherwise %1$s is promoted nowhere
-        hint: if %1$s has no primary, find the node with the latest data, and run \
-        `drover attribute unset NODE %2$s`; `drover status` shows what else it needs"""
-        .formatted(primitive, IneligibilityAttribute.of(primitive));
+        was voided. A primary that still runs renews it. Otherwise the servers compare their data, \
+        once all of them run
+        hint: if %1$s has no primary and a server cannot return, find the node with the latest \
+        data, and run `drover resource accept-data %1$s NODE`"""
+        .formatted(primitive);
   }
 }

@@ -41,7 +41,9 @@ public final class ClusterProblemFinder {
     List<InstanceProgress> progress =
         InstanceProgress.findAll(observation.state(), observation.decision().assessment());
     List<ClusterProblem> ofLeadership = new LeadershipProblems(observation).find();
+    List<ClusterProblem> ofExaminations = findOfExaminations(observation);
     return Stream.of(
+            OutageProblems.find(observation, ofExaminations, ofLeadership),
             ofLeadership,
             new MembershipProblems(observation).find(),
             concluded.ofNodes(),
@@ -56,7 +58,7 @@ public final class ClusterProblemFinder {
             progress.stream().map(InstanceProgress::toProblem).toList(),
             new HoldProblems(observation).find(),
             new ProtectionProblems(observation).find(),
-            findOfExaminations(observation),
+            ofExaminations.stream().filter(each -> !OutageProblems.isOutage(each)).toList(),
             Instability.findAll(observation.state().status(), observation.now()).stream()
                 .map(ClusterProblemFinder::toProblem)
                 .toList(),

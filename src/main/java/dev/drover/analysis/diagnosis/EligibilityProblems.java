@@ -54,7 +54,7 @@ public final class EligibilityProblems {
   private Optional<ClusterProblem> findSingleCopy(Marked marked) {
     List<String> primaries = onlineNodes().filter(marked::isPromotedOn).toList();
     List<String> others = candidates(marked).filter(node -> !primaries.contains(node)).toList();
-    if (primaries.size() != 1 || others.isEmpty() || !marked.nodes.containsAll(others)) {
+    if (primaries.size() != 1 || others.isEmpty() || !marked.nodes.containsAll(others) || others.stream().anyMatch(node -> isMarkedOnlyAsUnmanaged(marked, node))) {
       return Optional.empty();
     }
     String primary = primaries.get(0);
@@ -97,7 +97,7 @@ public final class EligibilityProblems {
     Remedy safeStep;
     if (eligible.isEmpty()) {
       cause =
-          "waits for an operator: no node is eligible, because none is known to have the latest data";
+          "no node is eligible, because none is known to have the latest data";
       safeStep = RemedyKind.FIND_LATEST_DATA.of();
     } else {
       cause =
@@ -115,13 +115,15 @@ public final class EligibilityProblems {
   }
 
   /** Of several nodes, the operator must choose one. */
-  private Remedy acceptLoss(String primitive, List<String> nodes) {
-    boolean hasNegativeScore =
-        nodes.stream()
-            .flatMap(node -> findAttribute(node, PromotionScoreAttribute.of(primitive)).stream())
-            .anyMatch(score -> Score.parse(score, Score.ZERO).isNegative());
-    return IneligibilityAttribute.remedyAcceptingLoss(
-        primitive, nodes.size() == 1 ? nodes.get(0) : "NODE", hasNegativeScore);
+  private static Remedy acceptLoss(String primitive, List<String> nodes) {
+    return RemedyKind.ACCEPT_LOST_DATA.of(nodes.size() == 1 ? nodes.get(0) : "NODE", primitive);
+  }
+
+  /** Such a standby may well be streaming, and the maintenance is reported anyway. */
+  private boolean isMarkedOnlyAsUnmanaged(Marked marked, String node) {
+    return findAttribute(node, IneligibilityAttribute.of(marked.primitive))
+        .filter(IneligibilityAttribute.UNMANAGED::equals)
+        .isPresent();
   }
 
   private Optional<String> findAttribute(String node, String name) {

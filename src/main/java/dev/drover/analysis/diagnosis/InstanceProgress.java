@@ -36,13 +36,18 @@ public record InstanceProgress(
 
   /** Returns all reports. An attribute that a stopped instance has left behind is none. */
   public static List<InstanceProgress> findAll(ClusterState state, ClusterAssessment assessment) {
+    return findAll(ATTRIBUTE_PREFIX, state, assessment);
+  }
+
+  /** Returns the reports in the attributes with a prefix. */
+  static List<InstanceProgress> findAll(String prefix, ClusterState state, ClusterAssessment assessment) {
     List<InstanceProgress> found = new ArrayList<>();
     for (NodeState node : state.status().nodes()) {
       for (String attribute : node.privateAttributes().keySet().stream().sorted().toList()) {
-        if (!attribute.startsWith(ATTRIBUTE_PREFIX) || !node.belongsToCluster()) {
+        if (!attribute.startsWith(prefix) || !node.belongsToCluster()) {
           continue;
         }
-        String primitive = attribute.substring(ATTRIBUTE_PREFIX.length());
+        String primitive = attribute.substring(prefix.length());
         boolean isActive =
             assessment.primitivesNamed(primitive).stream()
                 .anyMatch(each -> each.activeOn().contains(node.name()));

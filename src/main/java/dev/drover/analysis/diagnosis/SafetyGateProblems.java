@@ -102,7 +102,7 @@ final class SafetyGateProblems {
               .formatted(resource, node, IneligibilityAttribute.of(resource)),
           RemedyKind.RETURN_PRIMARY
               .of(resource)
-              .followedBy(IneligibilityAttribute.remedyAcceptingLoss(resource, node, false)));
+              .followedBy(RemedyKind.ACCEPT_LOST_DATA.of(node, resource)));
     }
     if (refusal.awaitsHandover()) {
       return ClusterProblem.error(

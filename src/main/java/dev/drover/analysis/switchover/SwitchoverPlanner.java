@@ -167,13 +167,8 @@ public final class SwitchoverPlanner {
         .findFirst()
         .map(
             name ->
-                "%s not eligible for the promotion of %s, and may lack the latest data%nhint: wait until the primary has removed the mark, which it does when a node has caught up; `%s` would accept the loss of that data"
-                    .formatted(
-                        ProblemText.namesWith(targets, "is", "are"),
-                        name,
-                        ShellCommand.of(
-                            IneligibilityAttribute.remedyAcceptingLoss(
-                                name, targets.size() == 1 ? targets.get(0) : "NODE", false))));
+                "%s not eligible for the promotion of %s, and may lack the latest data%nhint: wait until the primary has removed the mark, which it does when a node has caught up"
+                    .formatted(ProblemText.namesWith(targets, "is", "are"), name));
   }
 
   private static Verdict join(SwitchedService service, SwitchoverId id, @Nullable String node) {

@@ -21,6 +21,8 @@ import picocli.CommandLine.Command;
       CleanupCommands.FailureCleanupCommand.class,
       CleanupCommands.RefreshCommand.class,
       SkipWaitCommand.class,
+      EligibilityCommands.ContinueAloneCommand.class,
+      EligibilityCommands.AcceptDataCommand.class,
       FailCountCommand.class,
       GroupCommand.class,
       OperationCommand.class,

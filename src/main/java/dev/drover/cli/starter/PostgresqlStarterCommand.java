@@ -1,5 +1,8 @@
 package dev.drover.cli.starter;
 
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import dev.drover.cli.common.UsageException;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -14,11 +17,13 @@ import picocli.CommandLine.Option;
       "The file has the directories of Debian's packages."
     },
     footer =
-        "  drover config init postgresql --major-version 15 --address 192.0.2.10/24 --output-dir ./database"
+        "  drover config init postgresql --major-version 15 --address 192.0.2.10/24 --replication synchronous --output-dir ./database"
             + StarterCommand.EXAMPLE_PAIR)
 final class PostgresqlStarterCommand extends StarterCommand {
   private static final int OLDEST_VERSION = 15;
   private static final int PORT = 5432;
+  private static final String SYNCHRONOUS = "synchronous";
+  private static final List<String> MODES = List.of(SYNCHRONOUS, "strict", "asynchronous");
 
   @Option(
       names = "--major-version",
@@ -36,9 +41,13 @@ final class PostgresqlStarterCommand extends StarterCommand {
   private String address = "";
 
   @Option(
-      names = "--continue-alone",
+      names = "--replication",
+      paramLabel = "MODE",
       description =
-          "With synchronous replication, let the primary accept commits while no standby is available. If it is lost during that time, no standby is promoted.")
+          "With `synchronous`, the default of a new database, a failover loses no commit, and the primary continues alone while no standby is available. With `strict`, commits then wait. With `asynchronous`, a failover can lose commits.")
+  private @Nullable String replication;
+
+  @Option(names = "--continue-alone", description = "The same as `--replication synchronous`.")
   private boolean continuesAlone;
 
   @Mixin private AddressOptions addressOptions = new AddressOptions();
@@ -60,15 +69,33 @@ final class PostgresqlStarterCommand extends StarterCommand {
                 "rejoin-source",
                 "host=" + primary.ip() + " user=replicator passfile=/var/lib/postgresql/.pgpass");
     List<String> preparations = new ArrayList<>(addressOptions.addTo(values, address));
-    preparations.add(
-        "Set up replication, and choose what a failure may cost: see " + manual("postgresql.md"));
-    if (continuesAlone) {
-      values.setFlag("continue-alone");
-      preparations.add(
-          "Make replication synchronous, or `continue_alone_after` has no effect: see "
-              + manual("postgresql.md")
-              + "#make-replication-synchronous");
-    }
+    preparations.add("Set up replication: see " + manual("postgresql.md"));
+    findChosenMode().ifPresent(mode -> values.put("replication", mode));
     return new Starter("postgresql", "postgresql", "db-clone", values, preparations);
+  }
+
+  private Optional<String> findChosenMode() {
+    if (replication == null) {
+      return continuesAlone ? Optional.of(SYNCHRONOUS) : Optional.empty();
+    }
+    if (!MODES.contains(replication)) {
+      throw UsageException.unknownWord(replication, "a mode of `--replication`", MODES);
+    }
+    if (continuesAlone && !replication.equals(SYNCHRONOUS)) {
+      throw new UsageException(
+          "found `--continue-alone` and `--replication %s`, expected one of them".formatted(replication));
+    }
+    return Optional.of(replication);
+  }
+
+  @Override
+  Optional<String> findMistakeWithDependentDevices() {
+    return findChosenMode().isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            """
+            the fencing devices fail with their machines, so a power failure of the standby would stop all commits until you confirm that it is off
+            hint: add `--witness NAME`, or a switched outlet as a second level with `--fence`
+            hint: or accept that with `--replication synchronous`; with `--replication asynchronous`, commits never wait, but a failover can lose some""");
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.cli.starter;
 
+import java.util.Optional;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UsageException;
@@ -76,6 +77,11 @@ abstract class StarterCommand implements Callable<Integer> {
     return true;
   }
 
+  /** Returns why the options do not suit a pair whose devices fail with their machines, if so. */
+  Optional<String> findMistakeWithDependentDevices() {
+    return Optional.empty();
+  }
+
   /** Returns the path of a file of the manual in this installation. */
   static Path manual(String name) {
     return DefaultScheduler.installationFolder()
@@ -105,8 +111,12 @@ abstract class StarterCommand implements Callable<Integer> {
 
     PrintWriter err = spec.commandLine().getErr();
     StarterReview review = new StarterReview(fillClusterFile(starter), machines.devices(), err);
-    if (!review.mistakes().isEmpty() && !acceptsFindings) {
-      review.mistakes().forEach(mistake -> Diagnostics.error(err, mistake));
+    List<String> mistakes = new ArrayList<>(review.mistakes());
+    if (machines.isPair() && review.hasDependentDevices()) {
+      findMistakeWithDependentDevices().ifPresent(mistakes::add);
+    }
+    if (!mistakes.isEmpty() && !acceptsFindings) {
+      mistakes.forEach(mistake -> Diagnostics.error(err, mistake));
       throw new UsageException(
           "nothing was written\nhint: correct the options, or use `--force` to write the files anyway");
     }
@@ -119,7 +129,7 @@ abstract class StarterCommand implements Callable<Integer> {
             Template.FEATURE.fill(starter.featureTemplate(), values)),
         PasswordPrompt.askFor(secretFiles, err));
 
-    review.mistakes().forEach(mistake -> Diagnostics.warning(err, mistake));
+    mistakes.forEach(mistake -> Diagnostics.warning(err, mistake));
     review.describeSuppressions().forEach(warning -> Diagnostics.warning(err, warning));
     review.describeUncheckedAgents().forEach(warning -> Diagnostics.warning(err, warning));
     PrintWriter out = spec.commandLine().getOut();

@@ -76,6 +76,12 @@ final class StarterReview {
     return hardwareFindings.keySet();
   }
 
+  /** Whether a node can be fenced only by a device that fails with its machine. */
+  boolean hasDependentDevices() {
+    return hardwareFindings.containsKey("fencing-shares-power")
+        || hardwareFindings.containsKey("fencing-needs-host");
+  }
+
   /** Returns a warning for each suppression. */
   List<String> describeSuppressions() {
     return hardwareFindings.entrySet().stream()

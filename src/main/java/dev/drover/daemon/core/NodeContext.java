@@ -15,7 +15,8 @@ public record NodeContext(
     DaemonLogger logger,
     DaemonStatistics statistics,
     PauseDetector pauses,
-    DaemonClock daemonClock) {
+    DaemonClock daemonClock,
+ DeferredAttributes deferredAttributes) {
 
   /** Creates the context of a daemon that has just started, and has read its list of nodes. */
   public NodeContext(
@@ -27,7 +28,7 @@ public record NodeContext(
         logger,
         new DaemonStatistics(machine.clock(), machine.monotonicClock()),
         new PauseDetector(machine.monotonicClock()),
-        new DaemonClock(machine));
+        new DaemonClock(machine), new DeferredAttributes());
   }
 
   /** The site file with the present nodes. Do not keep the result, because the nodes can change. */

@@ -1,5 +1,6 @@
 package dev.drover.daemon.leader;
 
+import dev.drover.raft.AppendResult;
 import static java.util.function.Predicate.not;
 
 import dev.drover.controller.ClusterController;
@@ -144,6 +145,7 @@ public final class ActiveLeader
   private boolean isClosed;
   private boolean isStarted;
   private Runnable fencingListener = () -> {};
+  private Runnable stateListener = () -> {};
   private boolean isDeciding;
   private boolean isPlanningPaused;
 
@@ -443,7 +445,7 @@ public final class ActiveLeader
   }
 
   /** Appends an entry, unless this member has been elected again since this leader began. */
-  CompletableFuture<?> appendInOwnTerm(byte[] entry) {
+  CompletableFuture<AppendResult> appendInOwnTerm(byte[] entry) {
     return replica.appendInTerm(new EpochAndTerm(token().epoch(), token().term()), entry);
   }
 
@@ -773,6 +775,11 @@ public final class ActiveLeader
     fencingListener = listener;
   }
 
+  /** Sets the task that runs when the state or the decision may have changed. */
+  void onStateChanged(Runnable listener) {
+    stateListener = listener;
+  }
+
   /** Returns the running fencing assignments with their start times. */
   public Map<FencingAssignment, Instant> runningFencing() {
     return new LinkedHashMap<>(fencingStartTimes);
@@ -804,6 +811,7 @@ public final class ActiveLeader
     LeaderToken token = clusterController.token();
     stateReplicator.sendAfterCommit(() -> sentToken = token);
     stateReplicator.append(state, eventLines);
+    stateListener.run();
   }
 
   @Override

@@ -1,5 +1,14 @@
 package dev.drover.daemon.leader;
 
+import dev.drover.raft.AppendResult;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.state.RecordVersion;
+import dev.drover.state.RecordVersion.Flag;
+import dev.drover.state.LogEntry.ExpectedVersion;
+import dev.drover.state.LogEntry.OverrideChange;
+import java.util.Set;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.model.config.Configuration;
@@ -19,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Marks the nodes for which an {@link EligibilityRecord} cannot vouch: all after an accepted loss
- * of changes, and those that are new. The leader decides nothing until the marks are applied. On
+ * of changes, those that are new, and the standbys of a primary that is not managed. The leader decides nothing until the marks are applied. On
  * the event loop only.
  */
 public final class EligibilityKeeper {
@@ -45,14 +54,20 @@ public final class EligibilityKeeper {
   }
 
   /** Returns a version for a record that a leader is about to write. */
-  public String newVersion(ActiveLeader leader, String id) {
+  public String newVersion(ActiveLeader leader, Set<Flag> flags, String id) {
     long index = replicatedState.current().snapshot().configurationIndex();
-    return EligibilityRecord.newVersion(latestLoss(leader), index, id);
+    return RecordVersion.of(latestLoss(leader), index, flags, id);
+  }
+
+  /** Does the same for a write that no agent has sent. */
+  public String newVersionWithNote(ActiveLeader leader, Set<Flag> flags, String note) {
+    return newVersion(leader, flags, RecordVersion.id(note, context.machine().random().nextLong()));
   }
 
   /** Returns the changes that void a record. */
   public List<ConfigurationOverride> toVoiding(EligibilityRecord record, ActiveLeader leader) {
-    return record.toVoiding(newVersion(leader), configuration());
+    Set<Flag> flags = record.isPaused() ? Set.of(Flag.PAUSED) : Set.of();
+    return record.toVoiding(newVersionWithNote(leader, flags, RecordVersion.VOID), configuration());
   }
 
   /** Whether marks of this class are on their way. */
@@ -70,7 +85,13 @@ public final class EligibilityKeeper {
     List<EligibilityRecord> outdated =
         records().stream().filter(record -> isVoidingDue || record.predates(loss)).toList();
     isVoidingDue = false;
-    write(leader, outdated, record -> toVoiding(record, leader));
+    voidAll(leader, outdated);
+    leader.onStateChanged(
+        () -> {
+          if (!records().isEmpty()) {
+            leader.schedule(Duration.ZERO, now -> followManagement(leader));
+          }
+        });
   }
 
   /** A loss that was accepted here has not happened if another member leads with its log. */
@@ -84,7 +105,7 @@ public final class EligibilityKeeper {
     if (leader == null) {
       isVoidingDue = true;
     } else {
-      write(leader, records(), record -> toVoiding(record, leader));
+      voidAll(leader, records());
     }
   }
 
@@ -104,8 +125,53 @@ public final class EligibilityKeeper {
             .filter(node -> known.findNode(node).isEmpty())
             .toList();
     if (!added.isEmpty()) {
-      write(leader, records, record -> record.toAddition(newVersion(leader), added));
+      for (EligibilityRecord each : records) {
+        amend(
+            leader,
+            each.primitive(),
+            record -> record.toAddition(newVersionWithNote(leader, record.flags(), record.note()), added));
+      }
     }
+  }
+
+  /** Pauses the records whose primaries are no longer managed, and resumes the others. */
+  private void followManagement(ActiveLeader leader) {
+    ClusterAssessment assessment = leader.clusterController().assessment().orElse(null);
+    if (assessment == null || leader.awaitsOverrides()) {
+      return;
+    }
+    for (EligibilityRecord each : records()) {
+      boolean isUnmanaged =
+          PrimaryManagement.isUnmanaged(leader.state(), assessment, each.primitive());
+      if (isUnmanaged && !each.isPaused()) {
+        amend(leader, each.primitive(), record -> toPause(record, leader));
+      } else if (!isUnmanaged && each.isPaused()) {
+        amend(leader, each.primitive(), record -> toResumption(record, leader));
+      }
+    }
+  }
+
+  /**
+   * Leaves only the primary eligible. Without one, the last primary lifts its own mark later, which
+   * an agent that writes no note cannot do.
+   */
+  private List<ConfigurationOverride> toPause(EligibilityRecord record, ActiveLeader leader) {
+    List<String> primaries = PrimaryManagement.findPrimaries(leader.state(), record.primitive());
+    List<String> eligible =
+        configuration().nodes().stream()
+            .map(NodeConfig::name)
+            .filter(node -> !record.markedNodes().contains(node))
+            .toList();
+    boolean marksNone = eligible.size() < 2 || (primaries.isEmpty() && record.note().isEmpty());
+    return record.toPause(
+        newVersionWithNote(leader, Set.of(Flag.PAUSED), record.note()),
+        marksNone ? List.of() : eligible.stream().filter(node -> !primaries.contains(node)).toList());
+  }
+
+  /** The new version rejects a write for which the primary has looked at its standbys earlier. */
+  private List<ConfigurationOverride> toResumption(EligibilityRecord record, ActiveLeader leader) {
+    return record.toAddition(
+        newVersionWithNote(leader, Set.of(Flag.RESUMED), record.note()), List.of());
   }
 
   /** Waits a limited time for the voiding, and passes on what the operator must know about it. */
@@ -125,46 +191,79 @@ public final class EligibilityKeeper {
             .collect(Collectors.joining("\n")));
   }
 
-  private void write(
-      ActiveLeader leader,
-      List<EligibilityRecord> records,
-      Function<EligibilityRecord, List<ConfigurationOverride>> toChanges) {
+  /** Each attempt has new versions, because one that has failed may still be committed. */
+  private void voidAll(ActiveLeader leader, List<EligibilityRecord> records) {
     if (!records.isEmpty()) {
       leader.overridesRequested();
-      append(leader, () -> records.stream().map(toChanges).flatMap(List::stream).toList());
+      append(
+          leader,
+          () ->
+              toEntry(
+                  records.stream().flatMap(record -> toVoiding(record, leader).stream()).toList(),
+                  null));
     }
   }
 
-  /** Each attempt has new versions, because one that has failed may still be committed. */
-  private void append(ActiveLeader leader, Supplier<List<ConfigurationOverride>> changes) {
-    LogEntry entry =
-        new LogEntry.OverrideChange(changes.get(), AUTHOR, context.currentTimeMillis());
+  /** Changes a record, but keeps its note, so a write of the agent must not come in between. */
+  private void amend(
+      ActiveLeader leader,
+      String primitive,
+      Function<EligibilityRecord, List<ConfigurationOverride>> toChanges) {
+    leader.overridesRequested();
+    append(
+        leader,
+        () -> {
+          EligibilityRecord record = recordOf(primitive);
+          return toEntry(
+              record.exists() ? toChanges.apply(record) : List.of(),
+              new ExpectedVersion(primitive, record.version()));
+        });
+  }
+
+  private OverrideChange toEntry(
+      List<ConfigurationOverride> changes, @Nullable ExpectedVersion expected) {
+    return new OverrideChange(changes, AUTHOR, context.currentTimeMillis(), expected);
+  }
+
+  private void append(ActiveLeader leader, Supplier<OverrideChange> entries) {
     var unused =
         leader
-            .appendInOwnTerm(MessageCodec.encode(entry))
+            .appendInOwnTerm(MessageCodec.encode(entries.get()))
             .whenComplete(
                 (result, problem) ->
-                    context.loop().execute(() -> appendEnded(leader, changes, problem)));
+                    context.loop().execute(() -> appendEnded(leader, entries, result, problem)));
   }
 
   private void appendEnded(
       ActiveLeader leader,
-      Supplier<List<ConfigurationOverride>> changes,
+      Supplier<OverrideChange> entries,
+      @Nullable AppendResult result,
       @Nullable Throwable problem) {
     if (leader != activeLeader.get()) {
       return;
     }
-    if (problem == null) {
+    if (result == null) {
+      context.logger().warn("nodes are not marked as ineligible yet: " + (problem == null ? "no reply" : problem.getMessage()));
+      leader.schedule(RETRY_INTERVAL, now -> append(leader, entries));
+    } else if (isRejection(result)) {
+      append(leader, entries);
+    } else {
       configurationChanged(leader);
       leader.overridesApplied(configuration());
-    } else {
-      context.logger().warn("nodes are not marked as ineligible yet: " + problem.getMessage());
-      leader.schedule(RETRY_INTERVAL, now -> append(leader, changes));
+      followManagement(leader);
     }
   }
 
-  private String newVersion(ActiveLeader leader) {
-    return newVersion(leader, Long.toHexString(context.machine().random().nextLong()));
+  private static boolean isRejection(AppendResult result) {
+    try {
+      return !MessageCodec.decodeEntryResult(result.reply()).applied();
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  private EligibilityRecord recordOf(String primitive) {
+    return EligibilityRecord.of(replicatedState.current().snapshot().overrides(), primitive);
   }
 
   private static long latestLoss(ActiveLeader leader) {

@@ -14,6 +14,10 @@ public final class AgentToolRequestParser {
   static final int MAX_BYTES = 16 * 1024;
 
   private static final int MAX_NAME_LENGTH = 255;
+
+  /** A note becomes a part of a version. */
+  private static final int MAX_NOTE_LENGTH = 190;
+
   private static final Set<String> KEYS =
       Set.of(
           "do",
@@ -27,6 +31,7 @@ public final class AgentToolRequestParser {
           "format",
           "private",
           "version",
+          "note",
           "latest");
 
   private AgentToolRequestParser() {}
@@ -67,6 +72,11 @@ public final class AgentToolRequestParser {
             "invalid %s: expected 1 to %d printable ASCII characters without spaces"
                 .formatted(key, MAX_NAME_LENGTH));
       }
+    }
+    if (!fields.getOrDefault("note", "").matches("[!-~&&[^\\[\\]]]{0," + MAX_NOTE_LENGTH + "}")) {
+      throw new IllegalArgumentException(
+          "invalid note: expected at most %d printable ASCII characters without spaces and brackets"
+              .formatted(MAX_NOTE_LENGTH));
     }
     String value = fields.getOrDefault("value", "");
     if (value.length() > MAX_BYTES || value.chars().anyMatch(Character::isISOControl)) {

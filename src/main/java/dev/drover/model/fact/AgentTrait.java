@@ -37,6 +37,8 @@ public enum AgentTrait {
   DRBD,
   /** An operator must rebuild a former primary before its node returns. */
   NEEDS_MANUAL_REJOIN,
+  /** It records which nodes are eligible for promotion, and can renew a void record. */
+  RECORDS_ELIGIBILITY,
   /** Its {@code validate-all} was seen to be harmless and true on an idle node. */
   VALIDATES_WHILE_IDLE,
   /** It needs the lock manager of Corosync. */

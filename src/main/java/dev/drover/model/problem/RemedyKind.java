@@ -193,11 +193,13 @@ public enum RemedyKind {
   // Nodes that are not eligible for promotion
   AWAIT_ELIGIBILITY("let %1$s run and catch up; the primary then restores the eligibility", ""),
   RETURN_PRIMARY("bring the last primary of %1$s back, because it has all data", ""),
-  FIND_LATEST_DATA("compare the data of all nodes, including those that are off", ""),
+  FIND_LATEST_DATA("start all servers, which then compare their data", ""),
   ACCEPT_LOST_DATA(
       "only if no node with later data can return, accept the loss of what %1$s lacks",
-      "drover attribute unset %1$s %2$s"),
-  RAISE_PROMOTION_SCORE("", "drover attribute set %1$s %2$s 1000"),
+      "drover resource accept-data %2$s %1$s"),
+  CONTINUE_ALONE(
+      "bring a standby back, or let commits continue with one copy",
+      "drover resource continue-alone %1$s"),
 
   // Signers
   AWAIT_BLOCK(

@@ -16,6 +16,9 @@ public final class IneligibilityAttribute {
   /** The value that marks all nodes when the record of a primitive may be outdated. */
   public static final String VOID = "void";
 
+  /** The value that marks a standby because people may have operated its primary. */
+  public static final String UNMANAGED = "unmanaged";
+
   private static final String PREFIX = "ineligible-";
 
   private IneligibilityAttribute() {}
@@ -54,19 +57,5 @@ public final class IneligibilityAttribute {
       TaskName task, String instance, String node, Configuration configuration) {
     return task == Task.PROMOTE
         && isMarked(configuration, InstanceName.primitiveOf(instance), node);
-  }
-
-  /**
-   * Returns the steps that promote a primitive on a marked node, without the data that it lacks.
-   *
-   * @param hasNegativeScore whether the agent's score forbids the promotion too
-   */
-  public static Remedy remedyAcceptingLoss(
-      String primitive, String node, boolean hasNegativeScore) {
-    Remedy unset = RemedyKind.ACCEPT_LOST_DATA.of(node, of(primitive));
-    return hasNegativeScore
-        ? unset.followedBy(
-            RemedyKind.RAISE_PROMOTION_SCORE.of(node, PromotionScoreAttribute.of(primitive)))
-        : unset;
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.model.status.NodeState;
 import dev.drover.model.AgentId;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
@@ -21,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates what sets the shipped PostgreSQL agent apart from others. It ends a start or demotion
- * that makes no progress. With {@code continue_alone_after}, its primary marks each node that may
- * lack a commit; the simulation assumes that replication is synchronous.
+ * that makes no progress. Its primary marks each node that may lack a commit, unless the file says
+ * that replication is asynchronous.
  */
 public final class SimulatedPostgresqlAgent {
   public static final String STALL_TIMEOUT = "rejoin_stall_timeout";
 
   private static final AgentId AGENT = AgentId.parse("ocf:drover:pgsql-rejoin");
-  private static final String CONTINUE_ALONE = "continue_alone_after";
+  private static final String MODE = "replication";
   private static final long DEFAULT_STALL_SECONDS = 120;
   private static final Duration GIVING_UP = Duration.ofSeconds(30);
   private static final Duration CATCHING_UP = Duration.ofSeconds(5);
@@ -86,10 +87,13 @@ public final class SimulatedPostgresqlAgent {
     return configuration
         .allResources()
         .filter(resource -> AGENT.equals(resource.agent()))
-        .filter(
-            it -> !SettingSet.combine(it.parameters()).getOrDefault(CONTINUE_ALONE, "").isEmpty())
+        .filter(resource -> !hasMode(resource, "asynchronous"))
         .map(ResourceConfig::id)
         .toList();
+  }
+
+  private static boolean hasMode(ResourceConfig resource, String mode) {
+    return mode.equals(SettingSet.combine(resource.parameters()).get(MODE));
   }
 
   /** Whether the primary of a service marks other nodes. */
@@ -123,9 +127,26 @@ public final class SimulatedPostgresqlAgent {
         }
       }
       if (now != null && now.standbys.isEmpty() && !now.equals(before)) {
-        world.log().addNote("%s continues on %s with one copy".formatted(primitive, now.primary));
+        boolean waits =
+            world.configuration().findResource(primitive).filter(it -> hasMode(it, "strict")).isPresent();
+        String text = waits ? "the commits of %s on %s wait for a standby" : "%s continues on %s with one copy";
+        world.log().addNote(text.formatted(primitive, now.primary));
       }
+      findUnattendedPrimary(primitive).ifPresent(primary -> markOthers(primitive, primary));
     }
+  }
+
+  /** People may let a primary in a maintenance continue alone, so the leader marks its standbys. */
+  private Optional<String> findUnattendedPrimary(String primitive) {
+    Map<String, Role> roles =
+        SimulatedMachines.rolesByMachine(world.machines().runningServices(), primitive);
+    Map<String, Set<String>> monitored = world.monitors().monitoredServices();
+    return world.membership().partitions().stream()
+        .flatMap(partition -> partition.state().status().nodes().stream())
+        .filter(node -> node.isUnmanaged(primitive) && roles.get(node.name()) == Role.PROMOTED)
+        .map(NodeState::name)
+        .filter(node -> !monitored.getOrDefault(node, Set.of()).contains(primitive))
+        .findFirst();
   }
 
   private void catchUp(Standby standby) {

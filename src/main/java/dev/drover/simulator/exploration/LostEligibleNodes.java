@@ -56,8 +56,8 @@ final class LostEligibleNodes {
                 primitive,
                 running.isPresent() ? "although it runs" : "even when it runs again");
     String remedy =
-        "bring %s back; to accept the loss instead, run `drover attribute unset %s %s`, and raise a negative promotion score"
-            .formatted(String.join(" or ", eligible), standby, mark);
+        "bring %s back; to accept the loss instead, run `drover resource accept-data %s %s`"
+            .formatted(String.join(" or ", eligible), primitive, standby);
     return Optional.of(new Outage(service, null, cause, remedy, false));
   }
 }

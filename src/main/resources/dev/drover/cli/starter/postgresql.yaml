@@ -27,18 +27,16 @@ resources:
         pgdata: ${pgdata}
         datadir: ${datadir}
         rejoin_source: ${rejoin-source}
-        # A standby is not promoted if it had not received this many bytes of the primary's WAL.
+        # A new database is `synchronous`: a failover loses no commit, and the primary continues alone while no standby is
+        # available. With `strict`, commits then wait. With `asynchronous`, a failover can lose commits.
+        %if replication
+        replication: ${replication}
+        %end
+        %unless replication
+        # replication: synchronous
+        %end
+        # An asynchronous standby is not promoted if it had not received this many bytes of the primary's WAL.
         maxlag: 16777216
-        %if continue-alone
-        # With synchronous replication, commits stop waiting for an absent standby after this many seconds. Until it has
-        # caught up, they have one copy, and if the primary is lost, no standby is promoted.
-        continue_alone_after: 3
-        %end
-        %unless continue-alone
-        # With synchronous replication, commits wait while no standby is available. This line ends the wait after 3 s.
-        # Until a standby has caught up, commits then have one copy, and if the primary is lost, no standby is promoted.
-        # continue_alone_after: 3
-        %end
       operations:
         # A primary that has crashed is recovered and promoted again.
         - {operation: monitor, interval: 3s, role: Promoted, on-fail: demote}

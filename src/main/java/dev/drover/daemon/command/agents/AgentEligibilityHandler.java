@@ -1,5 +1,8 @@
 package dev.drover.daemon.command.agents;
 
+import dev.drover.daemon.leader.PrimaryManagement;
+import dev.drover.model.status.NodeState;
+import dev.drover.state.RecordVersion.Flag;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.command.agents.AgentToolRequests.ReadEligibility;
@@ -65,14 +68,16 @@ public final class AgentEligibilityHandler {
             .findRefusal(context.site().memberNames())
             .map(CommandResponse::rejected)
             .or(() -> findPendingChange(primitive))
-            .or(() -> findWrongRole(primitive, request))
-            .or(() -> compareVersions(command, record));
+            .or(() -> findWrongRole(command, record, request))
+            .or(() -> compareVersions(command, record))
+            .or(() -> findLiftInPause(command, record, request.requestedBy()));
     if (answer.isPresent()) {
       request.respond(answer.get());
     } else if (nodes == null) {
       append(record, record.toDeletion(), "", request);
     } else {
-      String version = keeper.newVersion(request.leader(), command.id());
+      Set<Flag> flags = record.isPaused() ? Set.of(Flag.PAUSED) : Set.of();
+      String version = keeper.newVersion(request.leader(), flags, command.id());
       append(record, record.toReplacement(version, nodes), version, request);
     }
   }
@@ -103,9 +108,44 @@ public final class AgentEligibilityHandler {
         : Optional.empty();
   }
 
-  private Optional<CommandResponse> findWrongRole(String primitive, LeaderCommandContext request) {
+  /** People may have let the primary continue alone, and its agent would not know. */
+  private static Optional<CommandResponse> findLiftInPause(
+      WriteEligibility command, EligibilityRecord record, String writer) {
+    return record.isPaused() && !keepsOtherMarks(command, record, writer)
+        ? Optional.of(
+            CommandResponse.rejected(
+                "no standby becomes eligible while %s is not managed".formatted(record.primitive())))
+        : Optional.empty();
+  }
+
+  private static boolean keepsOtherMarks(
+      WriteEligibility command, EligibilityRecord record, String writer) {
+    List<String> nodes = command.nodes();
+    return nodes != null
+        && record.markedNodes().stream()
+            .allMatch(node -> node.equals(writer) || nodes.contains(node));
+  }
+
+  /** While there is no primary, an instance that has compared its data may lift its own mark. */
+  private boolean mayVouchForItself(
+      WriteEligibility command, EligibilityRecord record, LeaderCommandContext request) {
+    String writer = request.requestedBy();
+    return !record.note().isEmpty()
+        && !record.isPaused()
+        && keepsOtherMarks(command, record, writer)
+        && context.site().member(writer).isPresent()
+        && request.state().status().findNode(writer).filter(NodeState::belongsToCluster).isPresent()
+        && PrimaryManagement.findPrimaries(request.state(), record.primitive()).isEmpty();
+  }
+
+  private Optional<CommandResponse> findWrongRole(
+      WriteEligibility command, EligibilityRecord record, LeaderCommandContext request) {
+    String primitive = record.primitive();
     String writer = request.requestedBy();
     PrimaryStanding standing = PrimaryStanding.of(request.state(), primitive, writer);
+    if (standing == PrimaryStanding.NONE && mayVouchForItself(command, record, request)) {
+      return Optional.empty();
+    }
     if (standing == PrimaryStanding.NONE || context.site().member(writer).isEmpty()) {
       return Optional.of(
           CommandResponse.rejected(

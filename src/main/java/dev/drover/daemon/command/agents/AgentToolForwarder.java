@@ -1,5 +1,9 @@
 package dev.drover.daemon.command.agents;
 
+import dev.drover.daemon.core.DeferredAttributes;
+import dev.drover.state.RecordVersion;
+import java.util.Objects;
+import java.util.Optional;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.DaemonStatistics;
 import dev.drover.daemon.core.NodeContext;
@@ -61,6 +65,7 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
   private final Duration electionTime;
   private final ToolChangeOrder.Sequence changeSequence;
   private final RandomGenerator random;
+  private final DeferredAttributes deferredAttributes;
 
   /** The latest unfinished change of each attribute. On the event loop only. */
   private final Map<Attribute, PendingToolRequest> pendingChanges = new HashMap<>();
@@ -95,6 +100,7 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
     this.ownState = ownState;
     this.failResource = failResource;
     this.electionTime = context.site().electionTimeout().max().multipliedBy(2);
+    this.deferredAttributes = context.deferredAttributes();
     this.random = context.machine().random();
     this.changeSequence = new ToolChangeOrder.Sequence(random);
   }
@@ -155,7 +161,8 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
     private PendingToolRequest(Map<String, String> arguments, Consumer<AgentToolResponse> respond) {
       Map<String, String> all = new HashMap<>(arguments);
       if (AgentToolRequests.changesEligibility(new CommandArguments(arguments))) {
-        all.put(AgentToolRequests.WRITE_ID, Long.toHexString(random.nextLong()));
+        String note = Objects.requireNonNullElse(all.remove("note"), "");
+        all.put(AgentToolRequests.WRITE_ID, RecordVersion.id(note, random.nextLong()));
       }
       this.arguments = Map.copyOf(all);
       this.respond = respond;
@@ -246,12 +253,18 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
       }
       if (fallback != null && canBeDeferred()) {
         isDeferred = true;
+        findPrivateName().ifPresent(name -> deferredAttributes.put(name, arguments.get("value")));
         // Agents such as pgsql retry until they succeed, and only then demote or stop.
         respond.accept(new AgentToolResponse(AgentToolResponse.OK, ""));
       }
       // The change may have been made. Setting the same value twice does no harm.
       lastProblem = response.text();
       loop.schedule(RETRY_INTERVAL, this::send);
+    }
+
+    private Optional<String> findPrivateName() {
+      return Optional.ofNullable(arguments.get("name"))
+          .filter(name -> arguments.containsKey("private") && node.equals(arguments.get("node")));
     }
 
     private boolean canBeDeferred() {
@@ -272,7 +285,9 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
     private void finish(AgentToolResponse response) {
       if (!isFinished) {
         isFinished = true;
-        pendingChanges.remove(attribute(), this);
+        if (pendingChanges.remove(attribute(), this)) {
+          findPrivateName().ifPresent(deferredAttributes::forget);
+        }
         if (!isDeferred) {
           respond.accept(response);
         }

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.routing;
 
+import dev.drover.daemon.command.changes.EligibilityCommandHandler;
 import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
@@ -101,6 +102,7 @@ final class CommandHandlers {
   final CleanupHandler cleanup;
   final CheckTrialHandler checkTrials;
   final SkipWaitHandler waits;
+  final EligibilityCommandHandler eligibility;
   final MigrationHandler migration;
   final AttributeCommandHandler attributes;
   final TicketCommandHandler tickets;
@@ -190,6 +192,7 @@ final class CommandHandlers {
             new PreviewedRules(context.monotonicClock()));
     cleanup = new CleanupHandler(context.clock(), rules);
     checkTrials = new CheckTrialHandler(context, stored, rules, survey, queryThread);
+    eligibility = new EligibilityCommandHandler(stored, leadership.eligibility());
     waits = new SkipWaitHandler(context.clock(), rules);
     attributes = new AttributeCommandHandler(context, leadership);
     tickets = new TicketCommandHandler(context, forecasts);

@@ -1,5 +1,7 @@
 package dev.drover.daemon.command.routing;
 
+import dev.drover.protocol.OperatorRequest.AcceptData;
+import dev.drover.protocol.OperatorRequest.ContinueAlone;
 import dev.drover.daemon.command.LeaderHandler;
 import dev.drover.daemon.command.RequiredRoles;
 import dev.drover.daemon.command.agents.AgentToolHandler;
@@ -191,6 +193,8 @@ final class CommandTable {
     onLeader(ChangeNodes.VERB, ADMINISTER, ChangeNodes::read, all -> all.nodeChanges::change);
     onLeader(CancelNodeChange.class, ADMINISTER, all -> all.nodeChanges::cancel);
     onLeader(SkipWaits.class, ADMINISTER, all -> all.waits::skip);
+    onLeader(AcceptData.class, ADMINISTER, all -> all.eligibility::acceptData);
+    onLeader(ContinueAlone.class, ADMINISTER, all -> all.eligibility::continueAlone);
     onLeader(PreviewTicket.class, ADMINISTER, all -> all.tickets::preview);
     onLeader(SetTicket.class, ADMINISTER, all -> all.tickets::set);
     onLeader(PreviewRules.VERB, ADMINISTER, PreviewRules::read, all -> all.rulesUpdate::preview);

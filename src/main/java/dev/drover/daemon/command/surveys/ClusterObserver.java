@@ -321,6 +321,9 @@ public final class ClusterObserver {
         .flatMap(own -> own.status().findNode(context.node()))
         .ifPresent(draft::replaceNode);
     dependencies.leaderLossHandler().ownState().ifPresent(draft::replaceNode);
+    if (!context.deferredAttributes().isEmpty()) {
+      context.deferredAttributes().applyTo(draft.node(context.node()).privateAttributes());
+    }
     draft.setQuorum(false);
     boolean isPair = dependencies.failover().isTwoMemberCluster();
     Set<String> lost = new LinkedHashSet<>(context.site().memberNames());

@@ -1,0 +1,137 @@
+# The cases of `run` about the mode of a new database, its changes, and the names that standbys draw.
+# shellcheck shell=bash disable=SC2034,SC2154 # `run` and pair.sh have the variables
+
+standby_name() { sql "$1" 'SELECT application_name FROM pg_stat_replication'; }
+waits_for_drawn_name() {
+  attempt "$2"
+  monitor_primary "$1"
+  [[ $(standby_name "$1") = "$2"-???????? && $(sql "$1" 'SELECT sync_state FROM pg_stat_replication') = quorum && -z $(marks) ]]
+}
+# await_protection PRIMARY STANDBY
+await_protection() {
+  eventually "$1 does not wait for a drawn name of $2" waits_for_drawn_name "$1" "$2"
+  settle "$1" "$2"
+}
+
+start_default_pair() {
+  start_pair
+  sql node1 'DROP OWNED BY replicator; ALTER USER replicator RENAME TO former' 2>/dev/null
+  set_up node1 primary >/dev/null
+  rm -r "$(data node1)/conf.d/cluster.conf"
+  sql node1 'SELECT pg_terminate_backend(pid) FROM pg_stat_replication' >/dev/null
+  await_protection node1 node2
+}
+
+# is_acknowledged NODE ROW: the commit is written in any case.
+is_acknowledged() { owner timeout 3 "$BIN/psql" -XAtq -h "$ROOT/$1" -d postgres -c "INSERT INTO rows VALUES ('$2')"; }
+
+case_new-database-is-synchronous-on-both-nodes-and-continues-alone() {
+  start_default_pair
+  : >"$ROOT/node1/agent.log"
+  returns 0 node1 validate-all
+  expect "the examination" "$(<"$ROOT/node1/agent.log")" ''
+  expect_no_problem node2
+  insert node1 b
+  switch_over node1 node2
+  await_protection node2 node1
+  lose_power node1
+  eventually "node2 does not continue alone" has_left node2
+  insert node2 c
+  expect "the marks" "$(marks)" node1
+  returns 0 node1 start
+  await_protection node2 node1
+}
+
+case_prepared-database-keeps-its-mode-until-the-parameter-changes-it() {
+  local primary standby
+  start_monitored_pair
+  set_up node1 primary >/dev/null
+  rm "$(data node1)/conf.d/cluster.conf"
+  primary=$(server_id node1) standby=$(server_id node2)
+  require "commits wait" has_left node1
+  examination_says 0 node1 '^drover-notice:replication is asynchronous.*resource update db replication=synchronous'
+  parameters=(replication=synchronous)
+  await_protection node1 node2
+  parameters=(replication=asynchronous)
+  eventually "commits still wait" has_left node1
+  eventually "node2 keeps its drawn name" has_node_name
+  settle node1 node2
+  : >"$ROOT/node1/agent.log"
+  returns 0 node1 validate-all
+  expect "the examination" "$(<"$ROOT/node1/agent.log")" ''
+  expect "the servers" "$(server_id node1) $(server_id node2)" "$primary $standby"
+}
+has_node_name() { attempt node2 && [ "$(standby_name node1)" = node2 ]; }
+
+case_fixed-names-are-reported-and-replaced-and-come-back() {
+  make_synchronous
+  start_monitored_pair
+  examination_says 0 node1 '^drover-notice:synchronous_standby_names has fixed names.*replication=strict'
+  parameters=(replication=strict)
+  await_protection node1 node2
+  parameters=()
+  monitor_primary node1
+  eventually "node2 keeps its drawn name" has_node_name
+  settle node1 node2
+  expect "the settings of the agent" "$(cat "$(state_file node1 continue-alone.conf)" "$(state_file node2 continue-alone.conf)")" ''
+  parameters=(replication=asynchronous)
+  eventually "commits still wait" has_left node1
+}
+
+# Another machine lacks the file in /run.
+case_copy-of-the-standby-cannot-acknowledge-commits() {
+  start_default_pair
+  install -d -o postgres "$ROOT/node3"
+  owner "$BIN/pg_basebackup" -h "$ROOT/node2" -D "$(data node3)" -N
+  cp -a "$(data node2)"/{postmaster.opts,standby.signal} "$(data node3)"
+  sed -i "s|$ROOT/node2|$ROOT/node3|g" "$(data node3)"/{postgresql.conf,postmaster.opts}
+  pgdata[node3]=$(data node3)
+  server node3 start
+  eventually "the copy does not stream" check node3 streaming
+  kill -STOP "$(sql node2 'SELECT pid FROM pg_stat_wal_receiver')"
+  refute "the copy has acknowledged a commit" is_acknowledged node1 b
+  require "the copy lacks the commit" has_rows node3 'a b'
+}
+
+case_primary-that-is-started-by-hand-acknowledges-nothing() {
+  start_default_pair
+  lose_power node1
+  returns 7 node1 monitor
+  rm "$(data node1)/postmaster.pid"
+  server node1 start
+  refute "a commit was acknowledged while node2 is eligible" is_acknowledged node1 b
+  await_protection node1 node2
+}
+
+case_operator-ends-a-wait-without-a-monitor() {
+  parameters=(replication=strict)
+  start_pair
+  await_protection node1 node2
+  cut_replication
+  insert node1 b &
+  eventually "the wait is not reported" has_attribute node1 outage-db 'commits wait for a synchronous standby'
+  release_primary node2
+  wait $!
+  eventually "the report remains" has_attribute node1 outage-db ''
+  lead node1
+  await_protection node1 node2
+}
+
+case_replaced-settings-do-not-leave-the-standby-eligible() {
+  start_default_pair
+  cut_replication
+  reconfigure node1
+  eventually "the reload has no effect" answers node1 'SHOW synchronous_standby_names' ''
+  monitor_primary node1
+  expect "the marks" "$(marks)" node2
+  lead node1
+  await_protection node1 node2
+}
+
+case_keeps-a-changed-connection-of-the-administrator() {
+  start_default_pair
+  sed -i "s|^primary_conninfo = '|&options=''-c\\\\\\\\ work_mem=5MB'' |" "$(data node2)/postgresql.conf"
+  attempt node2
+  eventually "the change has no effect" answers node2 "SELECT current_setting('primary_conninfo') LIKE 'options=%work_mem%'" t
+  await_protection node1 node2
+}
