@@ -12,11 +12,15 @@ create_override_file() { [[ -e $override_file ]] || { chmod 755 "$run" && instal
 reload_settings() { ! find_postmaster || kill -HUP "$postmaster"; }
 
 # has_override NAME [VALUE]
-has_override() { [[ $'\n'$(<"$override_file") = *$'\n'"$1 = '${2+$2\'}"* ]]; }
+has_override() {
+  local line="$1 = '"
+  (($# < 2)) || line+="$2'"$'\n'
+  [[ $'\n'$(<"$override_file")$'\n' = *$'\n'"$line"* ]]
+}
 
 # override NAME [VALUE]: without a value, the administrator's setting applies again. A value may contain a password.
 override() {
-  local name line value=${2-} present content=''
+  local name line value=${2-} next=$override_file.$BASHPID present content=''
   value=${value//\\/\\\\}
   present=$(<"$override_file")
   for name in "${OVERRIDDEN_SETTINGS[@]}"; do
@@ -27,8 +31,8 @@ override() {
     fi
   done
   [[ ${content%$'\n'} != "$present" ]] || return 0
-  printf %s "$content" | install -m 640 -g "$(id -g "$system_user")" /dev/stdin "$override_file.$BASHPID" &&
-    mv "$override_file.$BASHPID" "$override_file" && reload_settings
+  printf %s "$content" | install -m 640 -g "$(id -g "$system_user")" /dev/stdin "$next" &&
+    mv "$next" "$override_file" && reload_settings
 }
 
 is_included() { grep -qF "$override_file" "$pgdata/postgresql.conf"; }
