@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/schema/scenario.schema.json
 scenario: postgresql-pair-continues-alone
 about: >
-  With `continue_alone_after`, the primary marks a lost standby as not eligible, and continues with one copy. If the primary is
+  A synchronous primary marks a lost standby as not eligible, and continues with one copy. If the primary is
   lost before the standby has returned and caught up, nothing is promoted. Afterwards, the standby can take over again.
 cluster:
   nodes: [node1, node2]
@@ -12,7 +12,7 @@ cluster:
       of:
         primitive: db
         agent: ocf:drover:pgsql-rejoin
-        parameters: {rejoin_source: host=192.0.2.10 user=replicator, continue_alone_after: 3}
+        parameters: {rejoin_source: host=192.0.2.10 user=replicator}
         operations:
           - {operation: monitor, interval: 3s, role: Promoted, on-fail: demote}
           - {operation: monitor, interval: 4s, role: Unpromoted}

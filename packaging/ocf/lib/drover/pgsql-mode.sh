@@ -10,6 +10,8 @@ DEFAULT_SECONDS_BEFORE_ALONE=3
 judge_mode() {
   naming=fixed
   if [[ $is_overridden = t ]] && { [[ -n $synchronous_names ]] || [[ $record_kind != @(plain|full) ]]; }; then own_names=$synchronous_names; fi
+  # Names that the server has rejected, or has not read yet, do not change an asynchronous database.
+  [[ -n $synchronous_names ]] || has_record || has_override synchronous_standby_names || own_names=''
   if [[ $replication = asynchronous ]]; then
     mode=asynchronous
   elif [[ $are_files_usable != t ]]; then

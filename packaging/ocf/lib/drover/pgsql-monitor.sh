@@ -85,7 +85,7 @@ is_stray_server() {
   local promoted
   if [[ ${OCF_RESKEY_CRM_meta_role-} = @(Promoted|Master) ]]; then
     # After probes, the cluster lists any writable server as promoted.
-    [[ -e $standby_note ]] && ! is_last_primary "$this_node" && { promoted_elsewhere >/dev/null || is_last_primary_elsewhere; }
+    [[ -e $standby_note ]] && ! is_last_primary "$this_node" && ! is_accepted && { promoted_elsewhere >/dev/null || is_last_primary_elsewhere; }
   else
     promoted=$(promoted_nodes) || exit "$RUNNING_PROMOTED"
     ! is_listed "$this_node" "${promoted//$'\n'/ }"

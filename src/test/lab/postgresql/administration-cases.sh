@@ -105,8 +105,9 @@ case_consumer-cannot-block-a-demotion() {
   (cd "$(data node1)" && client pg_recvlogical node1 -d 'dbname=postgres application_name=node2' -S changes --start -n -f /dev/null) &
   eventually "the consumer does not connect" answers node1 "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'" 2
   consumer=$(pgrep -f "^$BIN/pg_recvlogical -h $ROOT/node1 ")
+  examination_says 0 node2 '^drover-notice:.*would lose the replication slots changes;'
   kill -STOP "$consumer"
-  expect_switchover
+  switch_over node1 node2
   require "the demotion has not ended the consumer" has_logged node1 'ended the replication client'
 }
 

@@ -10,6 +10,7 @@ restore_snapshot() {
 disable_pair() {
   returns 0 node1 demote OCF_RESKEY_CRM_meta_notify_stop_uname='node1 node2'
   : >"$CLUSTER/promoted"
+  rm "$ROOT/address"
   returns 0 node1 stop
   returns 0 node2 stop
 }

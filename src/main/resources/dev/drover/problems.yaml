@@ -46,7 +46,8 @@ Resources:
     text: |-
       A service runs, but its agent reports that it does not serve, such as a
       database whose commits wait for a standby. The cluster moves nothing because
-      of that. Remove the cause that `status` names.
+      of that. Remove the cause that `status` names, or end such a wait with
+      `drover resource continue-alone`.
   resource-progress:
     see: docs/monitoring.md
     text: |-

@@ -47,9 +47,10 @@ public final class ClusterRestoration {
 
   private static final ConfigurationOverride NO_MAINTENANCE = MAINTENANCE.removal();
 
-  /** The shortest time for which an override can be made. */
   private static final int MAX_PAUSE_POLLS = 25;
   private static final Duration PAUSE_POLL_INTERVAL = Duration.ofMillis(200);
+
+  /** The shortest time for which an override can be made. */
   private static final long MIN_OVERRIDE_MS = 1000;
 
   private final ClusterStore store;
@@ -232,8 +233,8 @@ public final class ClusterRestoration {
   }
 
   /**
-   * Returns the index of the configuration once the leader has noted the maintenance in the records.
-   * An older leader never does.
+   * Returns the index of the configuration once the leader has noted the maintenance in the
+   * records. An older leader never does.
    */
   private long awaitPausedRecords(RestorePlan plan) throws IOException, InputException {
     for (int attempt = 0; attempt < MAX_PAUSE_POLLS; attempt++) {

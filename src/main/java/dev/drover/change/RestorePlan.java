@@ -1,10 +1,10 @@
 package dev.drover.change;
 
-import dev.drover.model.config.ResourceConfig;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.RemoteNodes;
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.state.ConfigurationOverride;

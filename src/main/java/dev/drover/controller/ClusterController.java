@@ -1,6 +1,5 @@
 package dev.drover.controller;
 
-import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.controller.OperationTracker.PendingOperation;
 import dev.drover.controller.dispatch.ActionDispatcher;
 import dev.drover.controller.dispatch.EventLine;
@@ -24,6 +23,7 @@ import dev.drover.model.SessionState;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.Action;
+import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;

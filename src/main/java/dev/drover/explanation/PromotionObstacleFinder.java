@@ -95,8 +95,7 @@ final class PromotionObstacleFinder {
             .allMatch(each -> context.attributesOf(each).containsKey(mark));
     Remedy safeStep =
         areAllMarked ? RemedyKind.FIND_LATEST_DATA.of() : RemedyKind.RETURN_PRIMARY.of(primitive);
-    return safeStep.followedBy(
-        RemedyKind.ACCEPT_LOST_DATA.of(node, primitive));
+    return safeStep.followedBy(RemedyKind.ACCEPT_LOST_DATA.of(node, primitive));
   }
 
   /** A cloned group is promoted only where all its members run. */

@@ -1,19 +1,19 @@
 package dev.drover.state;
 
 import dev.drover.model.AgentId;
-import dev.drover.model.config.ResourceConfig;
-import dev.drover.model.fact.AgentTrait;
-import dev.drover.state.RecordVersion.Flag;
-import java.util.Set;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.fact.AgentTrait;
 import dev.drover.model.problem.ProblemText;
 import dev.drover.model.status.IneligibilityAttribute;
 import dev.drover.state.ConfigurationOverride.Kind;
+import dev.drover.state.RecordVersion.Flag;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Records on which nodes a primitive must not be promoted. The record consists of overrides: a mark
  * is a node attribute, and the version is stored like a cluster option that no rule reads.
  *
- * @param version a {@link RecordVersion}, or {@link #NO_VERSION} if there is no record; marks bind even then
+ * @param version a {@link RecordVersion}, or {@link #NO_VERSION} if there is no record; marks bind
+ *     even then
  * @param marks the overrides that mark nodes
  */
 public record EligibilityRecord(

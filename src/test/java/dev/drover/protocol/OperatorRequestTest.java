@@ -8,6 +8,7 @@ import dev.drover.format.report.ClusterStatusReport.Part;
 import dev.drover.format.report.SubjectExplanationReport.ReportForm;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
+import dev.drover.protocol.OperatorRequest.AcceptData;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.protocol.OperatorRequest.ApplyRules;
 import dev.drover.protocol.OperatorRequest.CancelNodeChange;
@@ -17,6 +18,7 @@ import dev.drover.protocol.OperatorRequest.CleanUpResource;
 import dev.drover.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.protocol.OperatorRequest.ConfirmConfigurationIndex;
 import dev.drover.protocol.OperatorRequest.ConfirmPoweredOff;
+import dev.drover.protocol.OperatorRequest.ContinueAlone;
 import dev.drover.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.protocol.OperatorRequest.ExportMigrationState;
 import dev.drover.protocol.OperatorRequest.ExportState;
@@ -97,6 +99,8 @@ class OperatorRequestTest {
           entry("fence-node {node=a}", new OperatorRequest.FenceNode("a", false)),
           entry("fence-result {node=a}", new OperatorRequest.ShowFencingResult("a")),
           entry("log-salvage {}", new OperatorRequest.SalvageLog()),
+          entry("accept-data {node=n2, resource=db}", new AcceptData("db", "n2")),
+          entry("continue-alone {resource=db}", new ContinueAlone("db")),
           entry("skip-wait {resource=web}", new SkipWaits("web", false, null)),
           entry("fence-confirm {node=a}", new ConfirmPoweredOff("a", false, false)),
           entry("fence-confirm {lose=yes, node=a}", new ConfirmPoweredOff("a", true, false)),

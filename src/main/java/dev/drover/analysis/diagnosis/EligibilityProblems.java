@@ -2,7 +2,6 @@ package dev.drover.analysis.diagnosis;
 
 import dev.drover.model.Grouping;
 import dev.drover.model.Role;
-import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.ClusterProblem;
@@ -15,7 +14,6 @@ import dev.drover.model.problem.Remedy;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.IneligibilityAttribute;
-import dev.drover.model.status.PromotionScoreAttribute;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -54,7 +52,10 @@ public final class EligibilityProblems {
   private Optional<ClusterProblem> findSingleCopy(Marked marked) {
     List<String> primaries = onlineNodes().filter(marked::isPromotedOn).toList();
     List<String> others = candidates(marked).filter(node -> !primaries.contains(node)).toList();
-    if (primaries.size() != 1 || others.isEmpty() || !marked.nodes.containsAll(others) || others.stream().anyMatch(node -> isMarkedOnlyAsUnmanaged(marked, node))) {
+    if (primaries.size() != 1
+        || others.isEmpty()
+        || !marked.nodes.containsAll(others)
+        || others.stream().anyMatch(node -> isMarkedOnlyAsUnmanaged(marked, node))) {
       return Optional.empty();
     }
     String primary = primaries.get(0);
@@ -96,8 +97,7 @@ public final class EligibilityProblems {
     String cause;
     Remedy safeStep;
     if (eligible.isEmpty()) {
-      cause =
-          "no node is eligible, because none is known to have the latest data";
+      cause = "no node is eligible, because none is known to have the latest data";
       safeStep = RemedyKind.FIND_LATEST_DATA.of();
     } else {
       cause =

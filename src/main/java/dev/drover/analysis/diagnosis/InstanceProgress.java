@@ -40,7 +40,8 @@ public record InstanceProgress(
   }
 
   /** Returns the reports in the attributes with a prefix. */
-  static List<InstanceProgress> findAll(String prefix, ClusterState state, ClusterAssessment assessment) {
+  static List<InstanceProgress> findAll(
+      String prefix, ClusterState state, ClusterAssessment assessment) {
     List<InstanceProgress> found = new ArrayList<>();
     for (NodeState node : state.status().nodes()) {
       for (String attribute : node.privateAttributes().keySet().stream().sorted().toList()) {

@@ -1,10 +1,10 @@
 package dev.drover.cli.starter;
 
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import dev.drover.cli.common.UsageException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -83,7 +83,8 @@ final class PostgresqlStarterCommand extends StarterCommand {
     }
     if (continuesAlone && !replication.equals(SYNCHRONOUS)) {
       throw new UsageException(
-          "found `--continue-alone` and `--replication %s`, expected one of them".formatted(replication));
+          "found `--continue-alone` and `--replication %s`, expected one of them"
+              .formatted(replication));
     }
     return Optional.of(replication);
   }

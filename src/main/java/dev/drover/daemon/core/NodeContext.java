@@ -16,7 +16,7 @@ public record NodeContext(
     DaemonStatistics statistics,
     PauseDetector pauses,
     DaemonClock daemonClock,
- DeferredAttributes deferredAttributes) {
+    DeferredAttributes deferredAttributes) {
 
   /** Creates the context of a daemon that has just started, and has read its list of nodes. */
   public NodeContext(
@@ -28,7 +28,8 @@ public record NodeContext(
         logger,
         new DaemonStatistics(machine.clock(), machine.monotonicClock()),
         new PauseDetector(machine.monotonicClock()),
-        new DaemonClock(machine), new DeferredAttributes());
+        new DaemonClock(machine),
+        new DeferredAttributes());
   }
 
   /** The site file with the present nodes. Do not keep the result, because the nodes can change. */

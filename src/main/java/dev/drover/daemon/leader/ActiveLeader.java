@@ -1,6 +1,5 @@
 package dev.drover.daemon.leader;
 
-import dev.drover.raft.AppendResult;
 import static java.util.function.Predicate.not;
 
 import dev.drover.controller.ClusterController;
@@ -35,6 +34,7 @@ import dev.drover.protocol.LeaderToken;
 import dev.drover.protocol.NodeReport;
 import dev.drover.protocol.OperationAssignment;
 import dev.drover.protocol.OperationReport;
+import dev.drover.raft.AppendResult;
 import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;

@@ -1,25 +1,24 @@
 package dev.drover.daemon.leader;
 
-import dev.drover.raft.AppendResult;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import dev.drover.model.plan.ClusterAssessment;
-import dev.drover.state.RecordVersion;
-import dev.drover.state.RecordVersion.Flag;
-import dev.drover.state.LogEntry.ExpectedVersion;
-import dev.drover.state.LogEntry.OverrideChange;
-import java.util.Set;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.protocol.MessageCodec;
+import dev.drover.raft.AppendResult;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.EligibilityRecord;
-import dev.drover.state.LogEntry;
+import dev.drover.state.LogEntry.ExpectedVersion;
+import dev.drover.state.LogEntry.OverrideChange;
+import dev.drover.state.RecordVersion;
+import dev.drover.state.RecordVersion.Flag;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -28,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Marks the nodes for which an {@link EligibilityRecord} cannot vouch: all after an accepted loss
- * of changes, those that are new, and the standbys of a primary that is not managed. The leader decides nothing until the marks are applied. On
- * the event loop only.
+ * of changes, those that are new, and the standbys of a primary that is not managed. The leader
+ * decides nothing until the marks are applied. On the event loop only.
  */
 public final class EligibilityKeeper {
   private static final String AUTHOR = "drover";
@@ -129,7 +128,9 @@ public final class EligibilityKeeper {
         amend(
             leader,
             each.primitive(),
-            record -> record.toAddition(newVersionWithNote(leader, record.flags(), record.note()), added));
+            record ->
+                record.toAddition(
+                    newVersionWithNote(leader, record.flags(), record.note()), added));
       }
     }
   }
@@ -165,7 +166,9 @@ public final class EligibilityKeeper {
     boolean marksNone = eligible.size() < 2 || (primaries.isEmpty() && record.note().isEmpty());
     return record.toPause(
         newVersionWithNote(leader, Set.of(Flag.PAUSED), record.note()),
-        marksNone ? List.of() : eligible.stream().filter(node -> !primaries.contains(node)).toList());
+        marksNone
+            ? List.of()
+            : eligible.stream().filter(node -> !primaries.contains(node)).toList());
   }
 
   /** The new version rejects a write for which the primary has looked at its standbys earlier. */
@@ -243,7 +246,11 @@ public final class EligibilityKeeper {
       return;
     }
     if (result == null) {
-      context.logger().warn("nodes are not marked as ineligible yet: " + (problem == null ? "no reply" : problem.getMessage()));
+      context
+          .logger()
+          .warn(
+              "nodes are not marked as ineligible yet: "
+                  + (problem == null ? "no reply" : problem.getMessage()));
       leader.schedule(RETRY_INTERVAL, now -> append(leader, entries));
     } else if (isRejection(result)) {
       append(leader, entries);

@@ -20,7 +20,9 @@ public final class PrimaryManagement {
         .toList();
   }
 
-  /** Whether the primary is unmanaged or in a maintenance; without one, whether all instances are. */
+  /**
+   * Whether the primary is unmanaged or in a maintenance; without one, whether all instances are.
+   */
   static boolean isUnmanaged(ClusterState state, ClusterAssessment assessment, String primitive) {
     if (state.status().nodes().stream().noneMatch(node -> node.isUnmanaged(primitive))) {
       return false;

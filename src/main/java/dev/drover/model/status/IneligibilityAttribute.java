@@ -2,8 +2,6 @@ package dev.drover.model.status;
 
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
-import dev.drover.model.problem.Remedy;
-import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.util.List;

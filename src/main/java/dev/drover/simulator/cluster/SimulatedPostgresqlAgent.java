@@ -1,6 +1,5 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.model.status.NodeState;
 import dev.drover.model.AgentId;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
@@ -8,6 +7,7 @@ import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.status.IneligibilityAttribute;
+import dev.drover.model.status.NodeState;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.simulator.scenario.ConfigurationChange.NodeAttributes;
@@ -128,8 +128,15 @@ public final class SimulatedPostgresqlAgent {
       }
       if (now != null && now.standbys.isEmpty() && !now.equals(before)) {
         boolean waits =
-            world.configuration().findResource(primitive).filter(it -> hasMode(it, "strict")).isPresent();
-        String text = waits ? "the commits of %s on %s wait for a standby" : "%s continues on %s with one copy";
+            world
+                .configuration()
+                .findResource(primitive)
+                .filter(it -> hasMode(it, "strict"))
+                .isPresent();
+        String text =
+            waits
+                ? "the commits of %s on %s wait for a standby"
+                : "%s continues on %s with one copy";
         world.log().addNote(text.formatted(primitive, now.primary));
       }
       findUnattendedPrimary(primitive).ifPresent(primary -> markOthers(primitive, primary));

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests what simulations and forecasts know about the shipped PostgreSQL agent. */
 class SimulatedPostgresqlTest {
   private static final TransitionPlanner PLANNER = DefaultScheduler.create()::decideWithAgentCalls;
-  private static final String CONTINUES_ALONE = "continue_alone_after: 3";
+  private static final String CONTINUES_ALONE = "replication: synchronous";
   private static final ScenarioEvent SWITCHOVER = new ScenarioEvent.Switchover("db", "b");
   private static final String PAIR =
       """
@@ -65,10 +65,26 @@ class SimulatedPostgresqlTest {
   }
 
   @Test
-  void withoutTheParameterNoNodeIsMarked() throws InputException {
-    StepReport step = after("", new NodeEvent.LosesPower("b"));
+  void asynchronousPrimaryMarksNoNode() throws InputException {
+    StepReport step = after("replication: asynchronous", new NodeEvent.LosesPower("b"));
 
     assertThat(step.configuration().nodes().toString()).doesNotContain("ineligible");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', db continues on a with one copy",
+    "'replication: strict', the commits of db on a wait for a standby"
+  })
+  void lostStandbyHasTheEffectOfTheMode(String parameters, String note) throws InputException {
+    assertThat(after(parameters, new NodeEvent.LosesPower("b")).notes()).contains(note);
+  }
+
+  @Test
+  void standbyOfAPrimaryInMaintenanceIsNotEligible() throws InputException {
+    StepReport step = after("", new NodeAttributes("a", Map.of("maintenance", "true")));
+
+    assertThat(step.notes()).contains("b is marked as not eligible for db");
   }
 
   @Test
@@ -117,7 +133,7 @@ class SimulatedPostgresqlTest {
                   .isEqualTo(
                       "b is marked as not eligible, because it may lack data of a, so db is not promoted there, although it runs");
               assertThat(group.outage().remedy())
-                  .contains("bring a back", "`drover attribute unset b ineligible-db`");
+                  .contains("bring a back", "`drover resource accept-data db b`");
             });
   }
 

@@ -52,7 +52,7 @@ class StarterRetriesTest {
     "service --unit gitea --address 192.0.2.10/24, gitea",
     "icon" + ValidatorOptions.ICON + ", validator",
     "ethereum" + ValidatorOptions.ETHEREUM + ", validator",
-    "postgresql --major-version 15 --address 192.0.2.10/24, address"
+    "postgresql --major-version 15 --replication synchronous --address 192.0.2.10/24, address"
   })
   void failedStartIsRetried(String kind, String resource) throws IOException {
     assertPasses(kind, FEATURE.replace("NAME", resource));
@@ -60,7 +60,9 @@ class StarterRetriesTest {
 
   @Test
   void databaseIsRetriedOnlyIfNoInstanceRuns() throws IOException {
-    assertPasses("postgresql --major-version 15 --address 192.0.2.10/24", DATABASE);
+    assertPasses(
+        "postgresql --major-version 15 --replication synchronous --address 192.0.2.10/24",
+        DATABASE);
   }
 
   private void assertPasses(String kind, String feature) throws IOException {

@@ -37,7 +37,8 @@ class StrictStartersTest {
         "icon" + ValidatorOptions.ICON,
         "cometbft --remote-signer --data-directory /var/lib/cometbft/data" + ADDRESS,
         "ethereum" + ValidatorOptions.ETHEREUM,
-        "postgresql --major-version 15" + ADDRESS,
+        "postgresql --major-version 15 --replication asynchronous" + ADDRESS,
+        "postgresql --major-version 15 --replication strict" + ADDRESS,
         "postgresql --major-version 15 --continue-alone" + ADDRESS,
         "proxy" + ADDRESS + CHECK,
         "service --unit gitea --disk /dev/disk/by-label/gitea --mount-point /var/lib/gitea"
@@ -114,17 +115,26 @@ class StrictStartersTest {
   }
 
   @Test
-  void databaseContinuesAloneOnlyOnRequest() throws IOException {
+  void databaseOnAPairWithControllersNeedsAChoice() {
     String command = "config init postgresql --major-version 15" + ADDRESS + PAIR;
-    String waiting = CommandResult.run(command, "--output-dir", folder.resolve("a")).expect(0);
-    String alone =
-        CommandResult.run(command, "--continue-alone", "--output-dir", folder.resolve("b"))
-            .expect(0);
 
-    assertThat(folder.resolve("a/cluster.yaml")).content().contains("# continue_alone_after: 3");
-    assertThat(folder.resolve("b/cluster.yaml")).content().contains("  continue_alone_after: 3");
-    assertThat(waiting).contains("--max-downtime 10min").doesNotContain("synchronous");
-    assertThat(alone).contains("postgresql.md#make-replication-synchronous");
+    CommandResult result = CommandResult.run(command, "--output-dir", folder);
+
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains("would stop all commits", "--witness", "--replication");
+    assertThat(folder).isEmptyDirectory();
+  }
+
+  @Test
+  void databaseWithASecondLevelNeedsNoChoice() throws IOException {
+    assertStrict("postgresql --major-version 15" + ADDRESS + PAIR + OUTLETS, List.of());
+
+    assertThat(folder.resolve("cluster.yaml")).content().contains("# replication: synchronous");
+  }
+
+  @Test
+  void databaseWithAWitnessNeedsNoChoice() throws IOException {
+    assertStrict("postgresql --major-version 15 --witness yew" + ADDRESS + PAIR, SHARED_POWER);
   }
 
   private void assertStrict(String arguments, List<String> suppressions) throws IOException {

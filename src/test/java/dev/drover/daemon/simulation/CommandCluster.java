@@ -110,6 +110,11 @@ public final class CommandCluster implements AutoCloseable {
     return cluster;
   }
 
+  /** Lets every request to the power switch fail from now on. */
+  public void breakFencing() {
+    cluster.powerSwitch.faults.add(PowerSwitch.Behaviour.FAILS);
+  }
+
   /** Stops the chain that simulated validators follow. */
   public void haltChain() {
     cluster.chain.halts.add("");

@@ -114,6 +114,7 @@ class AgentToolsTest {
     for (String nodes : List.of("", " n2\n* ")) {
       toolRunner.run(AGENT_VARIABLES, tool, "-r", "db", "--if-version", "7", "--ineligible", nodes);
     }
+    runTool(tool + " -r db --if-version 7 --ineligible n2 --note n1,running");
     runTool(tool + " -r db --if-version 7 --delete");
 
     assertEquals("7", printed.output().strip());
@@ -124,6 +125,7 @@ class AgentToolsTest {
             "do=eligibility-query resource=db",
             "do=eligibility-write resource=db value= version=7",
             "do=eligibility-write resource=db value=n2 * version=7",
+            "do=eligibility-write note=n1,running resource=db value=n2 version=7",
             "do=eligibility-delete resource=db version=7"),
         toolRunner.requests().stream().map(AgentToolsTest::describeRequest).toList());
   }

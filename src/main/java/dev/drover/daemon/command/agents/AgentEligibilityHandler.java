@@ -1,8 +1,5 @@
 package dev.drover.daemon.command.agents;
 
-import dev.drover.daemon.leader.PrimaryManagement;
-import dev.drover.model.status.NodeState;
-import dev.drover.state.RecordVersion.Flag;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.command.agents.AgentToolRequests.ReadEligibility;
@@ -10,13 +7,16 @@ import dev.drover.daemon.command.agents.AgentToolRequests.WriteEligibility;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.leader.EligibilityKeeper;
+import dev.drover.daemon.leader.PrimaryManagement;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.IneligibilityAttribute;
+import dev.drover.model.status.NodeState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.NameCheck;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.EligibilityRecord;
 import dev.drover.state.LogEntry.ExpectedVersion;
+import dev.drover.state.RecordVersion.Flag;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -114,7 +114,8 @@ public final class AgentEligibilityHandler {
     return record.isPaused() && !keepsOtherMarks(command, record, writer)
         ? Optional.of(
             CommandResponse.rejected(
-                "no standby becomes eligible while %s is not managed".formatted(record.primitive())))
+                "no standby becomes eligible while %s is not managed"
+                    .formatted(record.primitive())))
         : Optional.empty();
   }
 

@@ -1,11 +1,8 @@
 package dev.drover.daemon.command.agents;
 
-import dev.drover.daemon.core.DeferredAttributes;
-import dev.drover.state.RecordVersion;
-import java.util.Objects;
-import java.util.Optional;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.DaemonStatistics;
+import dev.drover.daemon.core.DeferredAttributes;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.executor.tools.ToolRequestFolder;
@@ -13,10 +10,13 @@ import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.CommandArguments;
 import dev.drover.protocol.TypedResults;
+import dev.drover.state.RecordVersion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;

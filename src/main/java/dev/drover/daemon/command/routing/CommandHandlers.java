@@ -1,6 +1,5 @@
 package dev.drover.daemon.command.routing;
 
-import dev.drover.daemon.command.changes.EligibilityCommandHandler;
 import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
@@ -16,6 +15,7 @@ import dev.drover.daemon.command.changes.CleanupHandler;
 import dev.drover.daemon.command.changes.CommandForecasts;
 import dev.drover.daemon.command.changes.ConfigurationCommandHandler;
 import dev.drover.daemon.command.changes.DepartureFinisher;
+import dev.drover.daemon.command.changes.EligibilityCommandHandler;
 import dev.drover.daemon.command.changes.EndedOverrideRemover;
 import dev.drover.daemon.command.changes.FileDefaultsStarter;
 import dev.drover.daemon.command.changes.LocationCommandHandler;

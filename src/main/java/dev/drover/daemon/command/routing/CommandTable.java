@@ -1,7 +1,5 @@
 package dev.drover.daemon.command.routing;
 
-import dev.drover.protocol.OperatorRequest.AcceptData;
-import dev.drover.protocol.OperatorRequest.ContinueAlone;
 import dev.drover.daemon.command.LeaderHandler;
 import dev.drover.daemon.command.RequiredRoles;
 import dev.drover.daemon.command.agents.AgentToolHandler;
@@ -12,6 +10,7 @@ import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.CommandArguments;
 import dev.drover.protocol.MemberRequests;
 import dev.drover.protocol.OperatorRequest;
+import dev.drover.protocol.OperatorRequest.AcceptData;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.protocol.OperatorRequest.ApplyRules;
 import dev.drover.protocol.OperatorRequest.BeginRestart;
@@ -23,6 +22,7 @@ import dev.drover.protocol.OperatorRequest.CheckStoredRules;
 import dev.drover.protocol.OperatorRequest.CleanUpResource;
 import dev.drover.protocol.OperatorRequest.ConfirmConfigurationIndex;
 import dev.drover.protocol.OperatorRequest.ConfirmPoweredOff;
+import dev.drover.protocol.OperatorRequest.ContinueAlone;
 import dev.drover.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.protocol.OperatorRequest.ExportMigrationState;
 import dev.drover.protocol.OperatorRequest.ExportState;

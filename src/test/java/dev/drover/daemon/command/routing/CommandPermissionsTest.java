@@ -42,6 +42,7 @@ class CommandPermissionsTest {
       read: nodes-show readiness
       operate: outage-plan switchover switchover-show restart restart-show
       administer: nodes-change nodes-cancel skip-wait fence-node fence-result
+      administer: accept-data continue-alone
       administer: migration-state migration-finish log-salvage
       """;
 

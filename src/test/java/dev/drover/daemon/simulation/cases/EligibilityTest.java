@@ -346,7 +346,7 @@ class EligibilityTest {
       assertThat(oneLine(cluster.send("status", Map.of("readiness", "yes")).text()))
           .containsOnlyOnce("db has only one copy, on n1")
           .contains("cannot fail over")
-          .doesNotContain("attribute unset");
+          .doesNotContain("accept-data");
       CommandResponse readiness = cluster.send("readiness", Map.of());
       assertThat(readiness.succeeded()).isFalse();
       assertThat(oneLine(readiness.text())).contains("db has only one copy");
@@ -388,10 +388,10 @@ class EligibilityTest {
   private static void assertConfirmationVoids(ScriptedCluster cluster) {
     String output = cluster.succeed("fence-confirm", Map.of("node", "n1", "lose", "true"));
 
-    assertThat(oneLine(output)).contains(VOIDED, "drover attribute unset NODE ineligible-db");
+    assertThat(oneLine(output)).contains(VOIDED, "drover resource accept-data db NODE");
     assertNeverPromoted(cluster, "n2");
     assertThat(tool(cluster, "n2").read().marked()).isEqualTo(cluster.simulation.setup.nodeNames());
-    assertThat(oneLine(cluster.status())).contains("waits for an operator");
+    assertThat(oneLine(cluster.status())).contains("no node is eligible");
     acceptLossOn(cluster, "n2");
     awaitPrimary(cluster, "n2");
   }
@@ -535,10 +535,9 @@ class EligibilityTest {
       for (String target : List.of("", " n2")) {
         assertThat(run(cluster, "resource switchover db-clone" + target))
             .startsWith("1")
-            .containsSubsequence(
-                "n2 is not eligible", "wait until", "drover attribute unset n2 ineligible-db");
+            .containsSubsequence("n2 is not eligible", "wait until");
       }
-      assertThat(run(cluster, "why db-clone")).doesNotContain("attribute unset");
+      assertThat(run(cluster, "why db-clone")).doesNotContain("accept-data");
 
       assertThat(run(cluster, "cluster restore " + backup))
           .startsWith("0")
@@ -556,9 +555,7 @@ class EligibilityTest {
       simulation.time.runFor(Duration.ofSeconds(20));
       assertThat(run(cluster, "why db-clone"))
           .containsSubsequence(
-              "n2 is not eligible",
-              "ring the last primary",
-              "drover attribute unset n2 ineligible-db && drover attribute set n2 master-db 1000");
+              "n2 is not eligible", "ring the last primary", "drover resource accept-data db n2");
     }
   }
 }

@@ -6,6 +6,7 @@ import dev.drover.daemon.simulation.DaemonProcess;
 import dev.drover.daemon.simulation.SimulatedCluster;
 import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +35,13 @@ record EligibilityTool(SimulatedCluster cluster, String node) {
 
   AgentToolResponse write(String version, String nodes) {
     return call(writing(version, nodes));
+  }
+
+  /** Writes the present record with a note. */
+  AgentToolResponse writeNote(String nodes, String note) {
+    Map<String, String> request = new HashMap<>(writing(read().version(), nodes));
+    request.put("note", note);
+    return call(request);
   }
 
   AgentToolResponse delete(String version) {
