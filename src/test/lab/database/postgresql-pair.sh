@@ -8,3 +8,6 @@ steps=(start switchover kill off return off-standby reboot reboot-standby off-in
 steps+=(unfenced-standby stray-promotion invalid-setting similar-name cleanup unfenceable-standby restart stray-in-maintenance ready)
 lossless='start switchover kill return off-standby reboot-standby cold-start stalled-standby'
 lossless+=' unfenced-standby stray-promotion invalid-setting similar-name cleanup unfenceable-standby restart stray-in-maintenance ready'
+
+replication=asynchronous
+edit_configuration() { sed -i "s/^\( *replication:\).*/\1 $replication/" "$1"; }

@@ -1,4 +1,4 @@
-# The steps of a synchronous PostgreSQL pair with the parameter continue_alone_after. Sourced after lib/mistake-steps.sh.
+# The steps of a synchronous PostgreSQL pair whose primary continues alone. Sourced after lib/mistake-steps.sh.
 # shellcheck shell=bash disable=SC2034,SC2154 # lib/database-steps has the variables
 MAX_REBOOT_WAIT_MS=5000
 
@@ -82,4 +82,80 @@ step_off-while-alone() {
   sleep 10
   ! is_writable "$node" || problems+=("$node lacks commits, and was promoted")
   await_status "ineligible-db" && drover_in "$node" resource clear db-clone >/dev/null && return_to_pair "$primary"
+}
+
+# Writes 250 MB in one transaction, over a link of 100 Mbit/s.
+begin_bulk_load() {
+  tc qdisc add dev "$(standby).service" root tbf rate 100mbit burst 256kb latency 50ms
+  sql "$primary" "SELECT count(pg_logical_emit_message(true, 'x', repeat('x', 1000000))) FROM generate_series(1, 250)" &>/dev/null &
+  try "the standby does not fall behind" within 30 has_sender 'pg_current_wal_lsn() - flush_lsn > 50e6' && sleep 4
+}
+end_throttling() { tc qdisc del dev "$1.service" root 2>/dev/null || true; }
+
+step_off-in-bulk-load() {
+  local node
+  node=$(standby)
+  begin_bulk_load && lose_primary && end_throttling "$node" && await_writes && return_to_pair "$former"
+}
+
+step_off-standby-in-bulk-load() {
+  local node
+  node=$(standby)
+  begin_bulk_load && lose_standby "$node" && end_throttling "$node" && return_to_pair "$node"
+}
+
+# signal_replay NODE SIGNAL: a stopped replay keeps a promotion from completing.
+# shellcheck disable=SC2016 # the node expands it
+signal_replay() { in_node "$1" bash -c 'pkill "-$1" -P "$(head -n 1 "$0")" -f startup' "$pid_file" "$2"; }
+await_promotion() { try "the promotion of $1 does not begin" within 90 in_node "$1" test -e "${pid_file%/*}/promote"; }
+
+# The primary loses power, and the standby does while it is promoted.
+step_off-in-promotion() {
+  local node former=$primary
+  node=$(standby)
+  signal_replay "$node" STOP && power off "$former" && await_promotion "$node" && power off "$node" &&
+    turn_on "$former" && turn_on "$node" && settle any && operate cluster wait --ready 90s
+}
+
+step_off-former-primary-in-promotion() {
+  local node former=$primary
+  node=$(standby)
+  signal_replay "$node" STOP
+  drover_in "$node" resource switchover db-clone "$node" >>"$LAB_RUN/commands.log" 2>&1 &
+  await_promotion "$node" && power off "$former" && signal_replay "$node" CONT && primary=$node && await_writes &&
+    try "$former was not fenced" within 60 was_fenced "$former" && return_to_pair "$former"
+}
+
+# patch NODE
+patch() {
+  operate node standby "$1" --wait && settle any "$(node_names | grep -vx "$1")" && shut_down_machine "$1" && turn_on "$1" &&
+    try "the pair did not form again" within 90 stack formed && operate node unstandby "$1" && settle "$primary" &&
+    operate cluster wait --ready 90s
+}
+step_patch-both() { patch "$(standby)" && patch "$primary"; }
+
+# The primary is lost after an operator has ended its wait.
+step_end-wait-in-maintenance() {
+  local node
+  node=$(standby)
+  operate property set maintenance-mode=true --wait &&
+    in_node "$primary" nft "add table ip stall; add chain ip stall in { type filter hook input priority 0; };
+      add rule ip stall in ip saddr $SERVICE_NET.$(node_number "$node") tcp dport 5432 drop" &&
+    await_status 'drover resource continue-alone db' && operate resource continue-alone db && await_writes || return
+  power off "$primary"
+  sleep 10
+  try "the confirmation has failed" drover_in "$node" stonith confirm --it-is-off "$primary" &&
+    try "the maintenance did not end" within 60 drover_in "$node" property unset maintenance-mode &&
+    await_status "drover resource accept-data db $node" || return
+  ! is_writable "$node" || problems+=("$node lacks commits, and was promoted")
+  return_to_pair "$primary"
+}
+
+# The manual's restore. The backup is taken when the database has stopped, so that the client misses nothing.
+step_restore-database() {
+  local node data=${pid_file%/*}
+  node=$(standby)
+  operate resource disable db-clone --wait &&
+    try "the backup was not restored" in_node "$primary" sh -c "cp -a $data $data.backup && rm -r $data && mv $data.backup $data" &&
+    operate resource accept-data db "$primary" && operate resource enable db-clone && settle "$primary"
 }

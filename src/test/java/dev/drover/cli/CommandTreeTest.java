@@ -35,6 +35,8 @@ class CommandTreeTest {
           Map.entry("demo", "runs until it is stopped; DemoClusterIT tests it"),
           Map.entry("drbd fence-peer", "needs DRBD; the lab's command drbd runs it"),
           Map.entry("drbd unfence-peer", "needs DRBD; the lab's command drbd runs it"),
+          Map.entry("resource accept-data", "needs a record; EligibilityCommandsTest runs it"),
+          Map.entry("resource continue-alone", "needs a record; EligibilityCommandsTest runs it"),
           Map.entry("rules lsp", "serves an editor; NeovimTest runs it"),
           Map.entry("stonith fence", "ends a node; the lab's scenario fence-request runs it"),
           Map.entry("migrate back", "ends the management; MigrateCommandTest runs it"),

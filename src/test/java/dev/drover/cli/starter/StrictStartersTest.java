@@ -118,10 +118,9 @@ class StrictStartersTest {
   void databaseOnAPairWithControllersNeedsAChoice() {
     String command = "config init postgresql --major-version 15" + ADDRESS + PAIR;
 
-    CommandResult result = CommandResult.run(command, "--output-dir", folder);
+    String output = CommandResult.run(command, "--output-dir", folder).expect(64);
 
-    assertThat(result.exitCode()).isEqualTo(64);
-    assertThat(result.err()).contains("would stop all commits", "--witness", "--replication");
+    assertThat(output).contains("would stop all commits", "--witness", "--replication");
     assertThat(folder).isEmptyDirectory();
   }
 
