@@ -4,7 +4,7 @@
 #
 #   leaving     1. record all other nodes as not eligible      2. turn the waiting off
 #   returning   1. turn it on, and confirm that    2. let the standby pass a barrier (pgsql-standbys.sh)    3. record it as eligible
-# shellcheck shell=bash disable=SC2034,SC2154 # the agent's files share their variables
+# shellcheck shell=bash disable=SC2004,SC2034,SC2154 # the agent's files share their variables
 
 # Returns unless another primary has marked this node, whose server somebody has then started as a primary. A mark is harmless if a
 # restore of the cluster has made it void, or if the eligible nodes follow this one.

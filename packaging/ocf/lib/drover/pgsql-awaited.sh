@@ -1,5 +1,5 @@
 # Chooses the standbys for which the commits of a primary wait, for the agent pgsql-rejoin.
-# shellcheck shell=bash disable=SC2034,SC2154 # the agent's files share their variables
+# shellcheck shell=bash disable=SC2004,SC2034,SC2154 # the agent's files share their variables
 
 # The waiting begins again when a standby lacks at most so many bytes, and none that were written before the last monitor.
 MAX_RETURN_LAG=16777216

@@ -1,5 +1,5 @@
 # The part of an examination that says what the mode of replication costs, for the agent pgsql-rejoin.
-# shellcheck shell=bash disable=SC2034,SC2154 # the agent's files share their variables
+# shellcheck shell=bash disable=SC2034,SC2153,SC2154 # the agent's files share their variables
 
 mode_command() { echo "\`drover resource update $resource replication=$1\`"; }
 

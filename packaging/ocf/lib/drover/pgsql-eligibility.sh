@@ -71,13 +71,13 @@ require_eligible_data() {
     require_recent_data "$1" "$2"
   elif is_chosen_by_operator; then
     return
-  elif ! is_recorded_primary && [[ ${record[state]} != final ]] && ! is_listed "${record[primary]}" "${matched[*]}"; then
-    refuse_promotion "the last primary has not confirmed this standby since its server has started, or another standby is missing; \
-bring ${record[primary]} back, or accept the loss of commits with \`$ACCEPT_COMMAND $this_node\`"
   elif ! read_control || ! { recall_position || read_wal_end; }; then
     refuse_promotion "the server does not answer as a standby, so its WAL cannot be compared with the record"
   elif ! has_own_least_position; then
     refuse_promotion "$(describe_older_data "${control[Database system identifier]}" "$timeline" "$position")"
+  elif ! is_recorded_primary && [[ ${record[state]} != final ]] && ! is_listed "${record[primary]}" "${matched[*]}" && ! has_all_wal_of_primary; then
+    refuse_promotion "the last primary has not confirmed this standby since its server has started, or another standby is missing; \
+bring ${record[primary]} back, or accept the loss of commits with \`$ACCEPT_COMMAND $this_node\`"
   fi
 }
 

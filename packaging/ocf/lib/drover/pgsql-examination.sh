@@ -151,7 +151,8 @@ examine_primary() {
   read_survey "$answer"
   report_durability
   for id in "${standby_senders[@]}"; do
-    [[ ${sender_address[$id]} != local ]] && node=$(node_named "${sender_name[$id]}") || continue
+    [[ ${sender_address[$id]} != local ]] || continue
+    node=$(node_named "${sender_name[$id]}") || continue
     problem=$(as_owner timeout 7 "$library/pgsql-swap" follow "$node" "${sender_address[$id]}") && [[ -n $problem ]] &&
       report_obstacle "the primary could not follow $node as a standby: $problem" &
   done

@@ -212,7 +212,6 @@ case_standby-takes-over-if-both-lose-power-and-the-primary-loses-wal() {
   returns 0 node2 start
   promotion_returns 1 node1
   restart node1
-  attempt node2
   promotion_returns 0 node2
   require "node2 has lost a commit" has_rows node2 'a b'
 }
