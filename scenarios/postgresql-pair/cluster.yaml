@@ -34,11 +34,11 @@ resources:
         pgdata: /etc/postgresql/15/main
         datadir: /var/lib/postgresql/15/main
         rejoin_source: host=10.90.0.100 user=replicator passfile=/var/lib/postgresql/.pgpass
-        # A standby is not promoted if it had not received this many bytes of the primary's WAL.
+        # A new database is `synchronous`: a failover loses no commit, and the primary continues alone while no standby is
+        # available. With `strict`, commits then wait. With `asynchronous`, a failover can lose commits.
+        replication: synchronous
+        # An asynchronous standby is not promoted if it had not received this many bytes of the primary's WAL.
         maxlag: 16777216
-        # With synchronous replication, commits wait while no standby is available. This line ends the wait after 3 s.
-        # Until a standby has caught up, commits then have one copy, and if the primary is lost, no standby is promoted.
-        # continue_alone_after: 3
       operations:
         # A primary that has crashed is recovered and promoted again.
         - {operation: monitor, interval: 3s, role: Promoted, on-fail: demote}

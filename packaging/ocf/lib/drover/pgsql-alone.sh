@@ -87,6 +87,8 @@ raise_least_position() {
 update_record() {
   record[runs]=$(list_runs "$1")
   record[primary]=$this_node record[state]=running record[mode]=$mode record[naming]=$naming
+  note_fork
+  ((${#wanted_marks[@]} > 0)) || record[history]=''
   if [[ $(format_note) = "$note" ]] && has_marks "${wanted_marks[*]}" && ! has_flag resumed && ! has_flag released &&
     [[ -z $is_leaving || $waiting = suspended ]]; then
     return 0

@@ -98,6 +98,7 @@ wins_comparison() {
 is_outrun() {
   local node their_identity their_timeline their_position
   for node in $(other_nodes); do
+    ! is_given_up "$node" || continue
     if read_data_of "$node" && [[ $their_identity = "${record[identity]}" ]] && has_more_wal "$node" "$their_timeline" "$their_position"; then
       return 0
     fi
@@ -114,6 +115,16 @@ has_all_wal_of_primary() {
   record[state]=final record[runs]='' record[timeline]=$timeline record[position]=$position
 }
 
+# Among several standbys, one may be marked although commits already wait for it. The one with the most WAL has them all.
+has_seen_all_runs() {
+  local node compared=() their_identity their_timeline their_position
+  is_listed "$this_node" "$marks" && [[ ${record[runs]} = *' '* ]] || return
+  for node in $(other_nodes); do
+    ! read_data_of "$node" || compared+=("$node")
+  done
+  is_confirmed && ! is_outrun
+}
+
 # Succeeds once the record lets this node be promoted.
 prove_eligibility() {
   local node others=()
@@ -121,8 +132,8 @@ prove_eligibility() {
     wins_comparison || return
     describe_as_primary running
   else
-    has_own_least_position && ! is_outrun || return
-    is_recorded_primary || [[ ${record[state]} = final ]] || has_all_wal_of_primary || return
+    ! is_given_up "$this_node" && has_own_least_position && ! is_outrun || return
+    is_recorded_primary || [[ ${record[state]} = final ]] || has_seen_all_runs || has_all_wal_of_primary || return
   fi
   for node in $marks; do [[ $node = "$this_node" ]] || others+=("$node"); done
   { has_marks "${others[*]}" && [[ $(format_note) = "$note" ]]; } || write_record "${others[*]}"

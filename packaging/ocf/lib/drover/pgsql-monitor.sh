@@ -60,12 +60,11 @@ attend_standbys() {
   flock -u "$lock"
   exec {lock}<&-
   if has_record && ! is_alone && ! is_waiting_confirmed && [[ $waiting != never ]]; then start_job confirmer confirm_waiting; fi
-  start_watcher
   limit_copy_slots
   store_scores
 }
 
-# Commits that wait for a standby can use up the connections of the agent too. No standby streams.
+# Commits that wait for a standby can use up the connections of the agent too. A standby may stream under a new name.
 attend_without_answer() {
   local names
   names=$(configured_value synchronous_standby_names 2>/dev/null)
@@ -108,7 +107,7 @@ monitor_primary() {
     # The senders are also gone at the moment of a crash, so one monitor proves nothing.
     if [[ -e $run/unscored ]]; then
       : >"$run/synchronous"
-      if [[ -z $(wal_senders streaming) ]] && is_ready && is_in_production; then attend_without_answer; fi
+      if [[ -e $run/outage || -z $(wal_senders streaming) ]] && is_ready && is_in_production; then attend_without_answer; fi
     fi
     report_unscored "the primary does not answer the agent; read PostgreSQL's log"
   elif attend_standbys "$1"; then
@@ -116,6 +115,7 @@ monitor_primary() {
   else
     report_unscored "the cluster has not stored them; check that it has a leader, and that $this_node is a member"
   fi
+  start_watcher
 }
 
 # monitor_standby ANSWER

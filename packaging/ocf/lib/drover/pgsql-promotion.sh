@@ -81,12 +81,25 @@ has_more_wal() {
 # Sets `timeline` and `position` as the notification has found them, unless the server has left recovery since.
 recall_position() { { is_parked || [[ -e $datadir/standby.signal ]]; } && read -r timeline position 2>/dev/null <"$run/position"; }
 
+# is_irrelevant NODE: succeeds if what only that node has was never acknowledged, or was given up.
+is_irrelevant() {
+  local run_id
+  is_listed "$1" "$marks" || return
+  if is_given_up "$1"; then
+    return 0
+  elif is_recorded_primary; then
+    # This promotion had begun before.
+    [[ ${record[state]} = promoting && -e $standby_note ]]
+  else
+    [[ $1 != "${record[primary]}" ]] && find_own_run && [[ ${record[runs]} = "$run_id" ]]
+  fi
+}
+
 # compare_with NODE running|gone: returns unless that instance has more WAL. Adds it to `compared`, and to `matched` if it is on the
 # same timeline.
 compare_with() {
   local theirs their_timeline their_position amounts
-  # This promotion had begun before, and what only the others have was not acknowledged.
-  if is_recorded_primary && [[ ${record[state]} = promoting ]] && is_listed "$1" "$marks" && [[ -e $standby_note ]]; then return; fi
+  ! is_irrelevant "$1" || return 0
   receive "position of $1" theirs || fail "$ERROR" "not promoted: the cluster does not answer"
   if [[ ! $theirs =~ ^([1-9][0-9]*)#([0-9]+)$ ]]; then
     [[ $2 = gone || $theirs = "$NO_POSITION" ]] || ! is_last_primary "$1" ||

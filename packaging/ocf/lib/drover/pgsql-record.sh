@@ -9,11 +9,12 @@
 #   naming               `drawn` if the standbys have the names of their runs (pgsql-runs.sh), or else `fixed`
 #   identity             the database's system identifier
 #   timeline, position   the least that promoted data must have
+#   history              `forked` from an operator's acceptance of data until no node is marked
 #   runs                 the runs of standbys, of which at least one has each acknowledged commit
 # shellcheck shell=bash disable=SC2034,SC2154 # the agent's files share their variables
 
 MARK_ATTRIBUTE=ineligible-$resource
-NOTE_FIELDS=(primary state mode naming identity timeline position runs)
+NOTE_FIELDS=(primary state mode naming identity timeline position history runs)
 ACCEPT_COMMAND="drover resource accept-data $resource"
 
 version='' marks='' note='' record_kind=unknown
@@ -42,7 +43,7 @@ read_note() {
   for index in "${!NOTE_FIELDS[@]}"; do record[${NOTE_FIELDS[index]}]=${values[index]-}; done
   record[runs]=${record[runs]//+/ }
   # The primary may have acknowledged commits meanwhile that no standby has.
-  if [[ $record_kind = full ]] && was_unmonitored; then record[state]=running record[runs]=''; fi
+  if [[ $record_kind = full ]] && { was_unmonitored || has_flag released; }; then record[state]=running record[runs]=''; fi
 }
 read_note
 
@@ -59,6 +60,10 @@ read_record() {
 has_record() { [[ $record_kind != @(none|unknown) ]]; }
 is_recorded_primary() { [[ ${record[primary]} = "$this_node" ]]; }
 is_accepted() { [[ $record_kind = accepted ]] && ! is_listed "$this_node" "$marks"; }
+
+# is_given_up NODE: its positions may be those of another history.
+is_given_up() { [[ ${record[history]} = forked && $1 != "${record[primary]}" ]] && is_listed "$1" "$marks"; }
+note_fork() { [[ $record_kind != accepted ]] || record[history]=forked; }
 
 # Prints the note for the fields of `record`.
 format_note() {
@@ -97,6 +102,7 @@ is_recorded_as_ineligible() { [[ $(mark_of "$1") != eligible ]]; }
 describe_as_primary() {
   record[primary]=$this_node record[state]=$1 record[runs]=''
   record[identity]=${control[Database system identifier]} record[timeline]=$timeline record[position]=$position
+  note_fork
   [[ $record_kind != full ]] || return 0
   record[mode]=strict record[naming]=fixed
   ! has_drawn_names || record[naming]=drawn

@@ -61,7 +61,7 @@ IS_OVERRIDDEN="(source = 'command line' OR sourcefile LIKE '%/postgresql.auto.co
 ARE_FILES_REJECTED="EXISTS (SELECT FROM pg_file_settings WHERE name IS NULL OR error LIKE 'unrecognized%')"
 # The administrator's value of the setting in a row of pg_settings, without the file of the agent and ALTER SYSTEM.
 OWN_SETTING="(SELECT regexp_replace(file.setting, '\s', ' ', 'g') FROM pg_file_settings AS file WHERE lower(file.name) = pg_settings.name
-  AND file.sourcefile !~ '/(continue-alone|postgresql.auto)[.]conf$' ORDER BY seqno DESC LIMIT 1)"
+  AND file.sourcefile !~ '/(continue-alone|drawn-names|postgresql.auto)[.]conf$' ORDER BY seqno DESC LIMIT 1)"
 IS_NEW_DATABASE="EXISTS (SELECT FROM pg_db_role_setting WHERE '$NEW_DATABASE_SETTING' = ANY (setconfig))"
 
 # required_standbys NAMES: prints for how many standbys a commit waits with that value of synchronous_standby_names.

@@ -78,7 +78,7 @@ end_consumers() {
   local id name nodes spared=''
   nodes=$(DROVER_TOOL_TIMEOUT=3 other_nodes | cut -c "-$MAX_NAME_LENGTH" | paste -sd ' ')
   while read -r id name; do
-    if [[ -z $name || -z $nodes ]] || is_listed "$name" "$nodes"; then spared+=" $id"; fi
+    if [[ -z $name || -z $nodes ]] || is_listed "$name" "$nodes" || node_named "$name" >/dev/null; then spared+=" $id"; fi
   done <<<"$1"
   for id in $(wal_senders); do
     is_listed "$id" "$spared" || { kill -TERM "$id" && log "ended the replication client of process $id, which delayed the shutdown"; }

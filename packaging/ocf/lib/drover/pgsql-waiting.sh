@@ -3,6 +3,8 @@
 
 # It is outside the data, so that neither a copy nor a reboot preserves it. The configuration of release 0.7.0 includes this path.
 override_file=$run/continue-alone.conf
+# Exists while the standbys have drawn names. It keeps a server closed that somebody starts after a boot.
+closing_file=$repairs/drawn-names.conf
 OVERRIDDEN_SETTINGS=(synchronous_standby_names primary_conninfo)
 # No standby has this name. A server waits for it until a monitor has brought the record up to date.
 NOBODY='ANY 1 ("not-promoted-by-drover")'
@@ -38,12 +40,13 @@ override() {
 is_included() { grep -qF "$override_file" "$pgdata/postgresql.conf"; }
 can_be_included() { is_included || as_owner test -w "$pgdata/postgresql.conf"; }
 
-# The last line of postgresql.conf overrides all but ALTER SYSTEM and the command line.
+# The last lines of postgresql.conf override all but ALTER SYSTEM and the command line.
 include_overrides() {
-  local include="include_if_exists = '$override_file'" last
-  last=$(grep -vE '^\s*(#|$)' "$pgdata/postgresql.conf" | tail -n 1)
-  if [[ $last != "$include" ]]; then
-    printf '\n%s\n' "# Drover fills this file with the names of the standbys."$'\n'"$include" |
+  local includes last
+  printf -v includes "include_if_exists = '%s'\n" "${closing_file//\'/\'\'}" "$override_file"
+  last=$(grep -vE '^\s*(#|$)' "$pgdata/postgresql.conf" | tail -n 2)
+  if [[ $last$'\n' != "$includes" ]]; then
+    printf '\n%s' "# Drover fills these files with the names of the standbys."$'\n'"$includes" |
       as_owner tee -a "$pgdata/postgresql.conf" >/dev/null || return
     ! find_postmaster || doubt_waiting
   fi
@@ -51,14 +54,14 @@ include_overrides() {
 }
 
 is_alone() { has_override synchronous_standby_names ''; }
-has_drawn_names() { [[ -e $run/drawn-names ]]; }
+has_drawn_names() { [[ -e $closing_file ]]; }
 
 # Remembers the record's naming, because a stop or demotion must work without the cluster.
 note_naming() {
   if [[ ${record[naming]} = drawn ]]; then
-    has_drawn_names || touch "$run/drawn-names"
+    has_drawn_names || { create_repairs && as_owner dd status=none conv=fsync of="$closing_file" <<<"synchronous_standby_names = '$NOBODY'"; }
   elif [[ $record_kind = @(none|plain|full) ]] && has_drawn_names; then
-    rm -f "$run/drawn-names"
+    rm -f "$closing_file"
   fi
 }
 
@@ -83,7 +86,7 @@ close_server() {
   if find_postmaster && { is_alone || { has_drawn_names && ! has_override synchronous_standby_names; }; }; then doubt_waiting; fi
   if has_drawn_names; then
     override synchronous_standby_names "$NOBODY"
-    is_included || include_overrides
+    grep -qF "${closing_file##*/}" "$pgdata/postgresql.conf" || include_overrides
   else
     override synchronous_standby_names
   fi
@@ -93,11 +96,4 @@ close_server() {
 forget_waiting() {
   close_server
   rm -f "$run"/{unconfirmed,confirmed,barrier,awaited,behind,ahead,left,absent-*,reached-*}
-}
-
-# After a boot, somebody may start the server before the cluster does.
-close_server_after_boot() {
-  [[ ! -s $override_file ]] && DROVER_TOOL_TIMEOUT=3 read_record || return 0
-  note_naming
-  close_server
 }

@@ -4,6 +4,8 @@
 
 OUTAGE_ATTRIBUTE=outage-$resource
 WATCH_INTERVAL=2
+# In a maintenance, an operator may start the server again within so many seconds.
+MAX_WATCH_WITHOUT_SERVER=86400
 COMMITS_WAIT='commits wait for a synchronous standby'
 
 start_watcher() { ! has_record || start_job watcher watch_commits; }
@@ -52,15 +54,16 @@ list_waiting_commits() { pgrep -a -P "$postmaster" -f '^postgres: .* waiting for
 # Ends when the agent is replaced. The next monitor then starts the job of that release.
 watch_commits() {
   local -x DROVER_TOOL_TIMEOUT=2
-  local agent earlier='' present
+  local agent earlier='' present seen_at=$SECONDS
   agent=$(<"$self")
-  while find_postmaster && [[ ! -e $datadir/standby.signal && $(<"$self") = "$agent" ]]; do
-    present=$(list_waiting_commits)
+  while [[ -d $run && ! -e $datadir/standby.signal && $(<"$self") = "$agent" ]] && ((SECONDS - seen_at < MAX_WATCH_WITHOUT_SERVER)); do
+    present=''
+    if find_postmaster; then seen_at=$SECONDS present=$(list_waiting_commits); fi
     if [[ -n $present && -n $earlier ]] && grep -qxFf <(echo "$earlier") <<<"$present"; then
       is_alone || leave_if_released
       publish_outage 2>/dev/null
     else
-      is_alone || [[ -n $(wal_senders streaming) ]] || leave_if_released
+      is_alone || ! find_postmaster || [[ -n $(wal_senders streaming) ]] || leave_if_released
       withdraw_outage 2>/dev/null
     fi
     earlier=$present

@@ -215,3 +215,33 @@ case_standby-takes-over-if-both-lose-power-and-the-primary-loses-wal() {
   promotion_returns 0 node2
   require "node2 has lost a commit" has_rows node2 'a b'
 }
+
+# promote_alone NODE
+promote_alone() {
+  returns 0 "$1" start
+  notified=$1 announce "$1" active_uname="$1"
+  returns 0 "$1" promote
+  lead "$1"
+}
+
+case_data-that-was-given-up-is-not-promoted-although-it-is-longer() {
+  start_default_pair
+  disable_pair
+  cp -a "$(data node1)" "$ROOT/node1/snapshot"
+  promote_alone node1
+  returns 0 node2 start
+  await_protection node1 node2
+  sql node1 'CREATE TABLE filler AS SELECT generate_series(1, 10000)'
+  disable_pair
+  restore_snapshot node1
+  accept_data node1 node2
+  promote_alone node1
+  eventually "node1 does not continue alone" has_left node1
+  insert node1 b
+  disable_pair
+  returns 0 node1 start
+  returns 0 node2 start
+  refute "node2 can be promoted" is_promotable node2
+  promotion_returns 0 node1
+  require "node1 has lost a commit" has_rows node1 'a b'
+}

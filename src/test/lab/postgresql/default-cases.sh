@@ -96,7 +96,6 @@ case_copy-of-the-standby-cannot-acknowledge-commits() {
 case_primary-that-is-started-by-hand-acknowledges-nothing() {
   start_default_pair
   lose_power node1
-  returns 7 node1 monitor
   rm "$(data node1)/postmaster.pid"
   server node1 start
   refute "a commit was acknowledged while node2 is eligible" is_acknowledged node1 b
@@ -108,6 +107,9 @@ case_operator-ends-a-wait-without-a-monitor() {
   start_pair
   await_protection node1 node2
   cut_replication
+  server node1 stop
+  sleep 3
+  server node1 start
   insert node1 b &
   eventually "the wait is not reported" has_attribute node1 outage-db 'commits wait for a synchronous standby'
   release_primary node2
@@ -134,4 +136,60 @@ case_keeps-a-changed-connection-of-the-administrator() {
   attempt node2
   eventually "the change has no effect" answers node2 "SELECT current_setting('primary_conninfo') LIKE 'options=%work_mem%'" t
   await_protection node1 node2
+}
+
+case_slow-shutdown-waits-for-a-standby-with-a-drawn-name() {
+  local receiver
+  start_default_pair
+  receiver=$(sql node2 'SELECT pid FROM pg_stat_wal_receiver')
+  kill -STOP "$receiver"
+  { sleep 6 && kill -CONT "$receiver"; } &
+  switch_over node1 node2
+  refute "the demotion has ended the sender" has_logged node1 'ended the replication client'
+}
+
+has_no_waiting_commit() { monitor_primary node1 && answers node1 "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'" 0; }
+
+case_primary-that-does-not-answer-learns-the-new-name-of-its-standby() {
+  parameters=(replication=strict)
+  start_pair
+  await_protection node1 node2
+  restart node2
+  eventually "node2 does not stream" follows node2
+  replace_program psql 'exit 2'
+  refute "the commit does not wait" is_acknowledged node1 b
+  eventually "the commit still waits" has_no_waiting_commit
+}
+
+are_standbys_confirmed() { attempt node2 && attempt node3 && monitor_primary node1 && [[ $(present_note) = *+* && -z $(marks) ]]; }
+
+case_third-node-that-is-marked-and-ahead-is-promoted() {
+  local receiver
+  install -d -o postgres "$ROOT/node3"
+  mkdir "$ROOT/node3/run" "$CLUSTER/node3"
+  touch "$CLUSTER/node3/member"
+  cp -a "$(data node2)" "$(data node3)"
+  pgdata[node3]=$(data node3)
+  configure node3
+  parameters=(replication=synchronous continue_alone_after=3600)
+  start_pair
+  returns 0 node3 start
+  eventually "the standbys are not confirmed" are_standbys_confirmed
+  write_as_leader '' "$(present_note)" true node3
+  echo -1000 >"$CLUSTER/node3/master-db"
+  receiver=$(sql node2 'SELECT pid FROM pg_stat_wal_receiver')
+  kill -STOP "$receiver"
+  insert node1 b
+  lose_power node1
+  kill -TERM "$receiver"
+  kill -CONT "$receiver"
+  : >"$CLUSTER/promoted"
+  attempt node3
+  expect "the marks before node2 has compared" "$(marks)" node3
+  attempt node2
+  attempt node3
+  expect "the marks" "$(marks)" ''
+  notified='node2 node3' announce node3 active_uname='node2 node3'
+  returns 0 node3 promote
+  require "node3 has lost a commit" has_rows node3 'a b'
 }

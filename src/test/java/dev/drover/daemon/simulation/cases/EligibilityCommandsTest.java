@@ -8,6 +8,7 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedCluster;
 import dev.drover.daemon.simulation.SimulatedServices.State;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,7 +84,7 @@ class EligibilityCommandsTest {
   }
 
   @Test
-  void primaryThatIsLostInAMaintenanceIsReplacedOnlyWhenThatIsAccepted() {
+  void primaryThatIsLostInAMaintenanceIsReplacedOnlyWhenThatIsAccepted() throws InterruptedIOException {
     succeed("property set maintenance-mode=true");
     simulation.machine("n1").powerOff();
     pass(30);
@@ -111,7 +112,7 @@ class EligibilityCommandsTest {
   }
 
   @Test
-  void instanceLiftsOnlyItsOwnMarkAndOnlyWithoutAPrimary() {
+  void instanceLiftsOnlyItsOwnMarkAndOnlyWithoutAPrimary() throws InterruptedIOException {
     assertThat(primary.writeNote("n1 n2", NOTE).exitCode()).isZero();
     assertThat(standby.writeNote("n1", NOTE).text()).contains("not promoted on n2");
 
@@ -172,7 +173,7 @@ class EligibilityCommandsTest {
     return simulation.machine(node).services.state("db");
   }
 
-  private void awaitPrimary(String node) {
+  private void awaitPrimary(String node) throws InterruptedIOException {
     cluster.waitUntil(node + " is the primary", () -> stateOn(node) == State.PROMOTED);
     pass(20);
   }

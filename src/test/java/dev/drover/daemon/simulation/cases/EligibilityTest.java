@@ -355,7 +355,7 @@ class EligibilityTest {
       assertNeverPromoted(cluster, "n2");
       assertThat(oneLine(cluster.status()))
           .contains("db-clone is not promoted, and waits for n1: n2 is not eligible")
-          .containsSubsequence("Bring the last primary", "drover attribute unset n2 ineligible-db")
+          .containsSubsequence("Bring the last primary", "drover resource accept-data db n2")
           .doesNotContain("only one copy");
 
       restorePower.run();
