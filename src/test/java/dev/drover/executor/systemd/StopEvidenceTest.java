@@ -394,7 +394,7 @@ class StopEvidenceTest {
         doesEngineAnswer = false;
       }
       output =
-          "ab12|/peer|%s|\"%s\"|localhost/img:latest|0|\"0001-01-01T00:00:00Z\"|||web\n"
+          "ab12|/peer|%s|\"%s\"|localhost/img:latest|0|\"0001-01-01T00:00:00Z\"||||web\n"
               .formatted(container, Instant.ofEpochSecond(createdAtSeconds));
     } else if (command.contains("stop")) {
       container = "exited";
