@@ -110,7 +110,7 @@ signal_replay() { in_node "$1" bash -c 'pkill "-$1" -P "$(head -n 1 "$0")" -f st
 await_promotion() { try "the promotion of $1 does not begin" within 90 in_node "$1" test -e "${pid_file%/*}/promote"; }
 
 # The primary loses power, and the standby does while it is promoted.
-step_off-in-promotion() {
+step_reboot-in-promotion() {
   local node former=$primary
   node=$(standby)
   signal_replay "$node" STOP && power off "$former" && await_promotion "$node" && power off "$node" &&
@@ -132,10 +132,10 @@ patch() {
     try "the pair did not form again" within 90 stack formed && operate node unstandby "$1" && settle "$primary" &&
     operate cluster wait --ready 90s
 }
-step_patch-both() { patch "$(standby)" && patch "$primary"; }
+step_reboot-for-patches() { patch "$(standby)" && patch "$primary"; }
 
 # The primary is lost after an operator has ended its wait.
-step_end-wait-in-maintenance() {
+step_reboot-after-ended-wait() {
   local node
   node=$(standby)
   operate property set maintenance-mode=true --wait &&

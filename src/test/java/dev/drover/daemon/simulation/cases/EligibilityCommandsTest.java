@@ -84,7 +84,8 @@ class EligibilityCommandsTest {
   }
 
   @Test
-  void primaryThatIsLostInAMaintenanceIsReplacedOnlyWhenThatIsAccepted() throws InterruptedIOException {
+  void primaryThatIsLostInAMaintenanceIsReplacedOnlyWhenThatIsAccepted()
+      throws InterruptedIOException {
     succeed("property set maintenance-mode=true");
     simulation.machine("n1").powerOff();
     pass(30);
