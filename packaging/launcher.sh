@@ -206,12 +206,10 @@ choose_options() {
       # many threads that each allocate much; the optimizing compiler would cost more than it saves in a minute
       options='-XX:TieredStopAtLevel=1 -XX:+UseParallelGC'
       # with its default inlining, the optimizing compiler takes about as long as the search itself
-      optimized='-XX:+UseParallelGC -XX:FreqInlineSize=70 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=600'
-      if names_large_cluster "$@"; then
-        options=$optimized
-      elif asks_for_several_faults "$@"; then
+      if names_large_cluster "$@" || asks_for_several_faults "$@"; then
+        options='-XX:+UseParallelGC -XX:FreqInlineSize=70 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=600'
         # in a long search, the young generation would otherwise grow to a twelfth of the machine's memory
-        options="$optimized -Xms448m -Xmn288m"
+        options="$options -Xms256m -Xmn160m"
       fi ;;
     demo)
       # the demo starts its nodes with its own options

@@ -67,7 +67,8 @@ final class IntendedPlacement {
   }
 
   private Forecast rehearse(ClusterState state, Instant time, List<ScenarioEvent> events) {
-    return new Forecaster(cluster.builtInPlanner(), state, time, cluster.votes().voters().size())
+    return new Forecaster(
+            cluster.builtInPlanner(), state, time, cluster.votes().voters().size(), cluster.check())
         .run(events, List.of());
   }
 

@@ -16,13 +16,15 @@ import java.util.function.BooleanSupplier;
  * @param planner the rules in use; thread-safe
  * @param builtInPlanner the rules without any policy; thread-safe
  * @param fencings the finished fencings, oldest first
+ * @param check ends a forecast by throwing
  */
 public record LiveCluster(
     ClusterState state,
     TransitionPlanner planner,
     TransitionPlanner builtInPlanner,
     MemberVotes votes,
-    List<FencingRecord> fencings) {
+    List<FencingRecord> fencings,
+    Runnable check) {
   /** Returns a check that throws a {@link CancellationException} once a condition holds. */
   public static Runnable endingIf(BooleanSupplier mustEnd) {
     return () -> {
@@ -32,10 +34,15 @@ public record LiveCluster(
     };
   }
 
-  /** Returns a copy whose planners call a check before each decision. */
-  public LiveCluster withCheck(Runnable check) {
+  /** Returns a copy that calls a check before each decision, and before each simulated action. */
+  public LiveCluster withCheck(Runnable added) {
+    Runnable both =
+        () -> {
+          check.run();
+          added.run();
+        };
     return new LiveCluster(
-        state, checked(planner, check), checked(builtInPlanner, check), votes, fencings);
+        state, checked(planner, added), checked(builtInPlanner, added), votes, fencings, both);
   }
 
   private static TransitionPlanner checked(TransitionPlanner planner, Runnable check) {
@@ -47,10 +54,15 @@ public record LiveCluster(
 
   public LiveCluster withConfiguration(Configuration configuration) {
     return new LiveCluster(
-        new ClusterState(configuration, state.status()), planner, builtInPlanner, votes, fencings);
+        new ClusterState(configuration, state.status()),
+        planner,
+        builtInPlanner,
+        votes,
+        fencings,
+        check);
   }
 
   public Forecaster createForecaster(Instant now) {
-    return new Forecaster(planner, state, now, votes.voters().size());
+    return new Forecaster(planner, state, now, votes.voters().size(), check);
   }
 }

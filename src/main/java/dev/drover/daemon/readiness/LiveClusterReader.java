@@ -51,7 +51,8 @@ public final class LiveClusterReader {
         rules.plannerForReports(),
         rules.builtInPlanner(),
         readVotes(),
-        replicatedState.current().snapshot().fencingRecords());
+        replicatedState.current().snapshot().fencingRecords(),
+        () -> {});
   }
 
   /**

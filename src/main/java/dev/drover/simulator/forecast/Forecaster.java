@@ -57,6 +57,7 @@ public final class Forecaster {
   private final Scenario start;
   private final int votes;
   private final FaultCatalogue catalogue;
+  private final Runnable check;
 
   /**
    * Creates a forecaster.
@@ -64,6 +65,13 @@ public final class Forecaster {
    * @param votes the number of members and witnesses with a vote
    */
   public Forecaster(TransitionPlanner planner, ClusterState state, Instant now, int votes) {
+    this(planner, state, now, votes, () -> {});
+  }
+
+  /** Creates a forecaster that calls a check before each action, which may end it by throwing. */
+  public Forecaster(
+      TransitionPlanner planner, ClusterState state, Instant now, int votes, Runnable check) {
+    this.check = check;
     rivals = new HandoverRivals(new DecisionCache(planner, state.configuration()));
     this.planner = rivals::plan;
     this.votes = votes;
@@ -151,12 +159,12 @@ public final class Forecaster {
       // A simulation cannot gain machines, as a cluster does with its first configuration.
       simulator =
           addsNodes(changed)
-              ? new Forecaster(planner, changed, now, votes).createSimulator()
+              ? new Forecaster(planner, changed, now, votes, check).createSimulator()
               : createSimulator();
       simulator.applyChange(changed);
     } catch (InvalidRulesException repairedByChange) {
       before = null;
-      simulator = new Forecaster(planner, changed, now, votes).createSimulator();
+      simulator = new Forecaster(planner, changed, now, votes, check).createSimulator();
     }
     List<StepReport> steps = settle(simulator, List.of());
     Forecast expected = toForecast(simulator, steps);
@@ -250,7 +258,7 @@ public final class Forecaster {
       Instant end =
           Collections.max(latest.remainingWaits().stream().map(TimedWaits.Wait::until).toList());
       latest =
-          new Forecaster(planner, latest.finalState(), end.plusSeconds(1), votes)
+          new Forecaster(planner, latest.finalState(), end.plusSeconds(1), votes, check)
               .withoutObstacles();
     }
     return latest;
@@ -260,6 +268,11 @@ public final class Forecaster {
     ScenarioSimulator simulator = new ScenarioSimulator(planner, start);
     simulator.overrideVotes(votes);
     simulator.decideOnlyAtAwaitedBlocks();
+    simulator.observeActions(
+        (action, duration) -> {
+          check.run();
+          return Optional.empty();
+        });
     return simulator;
   }
 

@@ -38,7 +38,7 @@ class IntendedPlacementTest {
         new MemberVotes(
             PAIR.nodeNames(), new TreeMap<>(), true, Set.of(), MemberVotes.Marks.UNUSED);
     return new IntendedPlacement(
-            new LiveCluster(state, planner, planner, votes, List.of()), Instant.EPOCH)
+            new LiveCluster(state, planner, planner, votes, List.of(), () -> {}), Instant.EPOCH)
         .dependsOn(state.configuration().findResource("address").orElseThrow(), "node1");
   }
 }
