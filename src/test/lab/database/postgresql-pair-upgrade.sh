@@ -42,7 +42,7 @@ replace_release() {
   local before
   before=$(server_id "$1")
   try "the agent was not replaced" "${@:3}" "$1" && try "the daemon did not restart" stack restart "$1" "$2" &&
-    try "the pair did not form again" within 120 stack formed && settle "$primary" &&
+    try "the pair did not form again" within 120 stack formed &&
     try "the server on $1 was restarted" test "$(server_id "$1")" = "$before"
 }
 use_new_agent() { in_node "$1" umount --lazy "$AGENTS"/{lib,resource.d}/drover; }
