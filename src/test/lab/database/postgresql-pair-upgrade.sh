@@ -16,8 +16,6 @@ AGENTS=/run/lab/shared/ocf
 
 edit_configuration() {
   [ "$replication" != synchronous ] || sed -i 's/^\( *\)maxlag: .*/&\n\1continue_alone_after: 3/' "$1"
-  sed -i -e '/^ *replication:/d' -e 's/^options:$/&\n  priority-fencing-delay: 15s\n  priority-fencing-power-check: true/' \
-    -e 's/promotable: true/&, priority: 10/' "$1"
 }
 
 boot() {
