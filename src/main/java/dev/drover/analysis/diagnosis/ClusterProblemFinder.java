@@ -42,8 +42,7 @@ public final class ClusterProblemFinder {
         InstanceProgress.findAll(observation.state(), observation.decision().assessment());
     List<ClusterProblem> ofLeadership = new LeadershipProblems(observation).find();
     List<ClusterProblem> ofExaminations = findOfExaminations(observation);
-    return Stream.of(
-            OutageProblems.find(observation, ofExaminations, ofLeadership),
+    List<ClusterProblem> others = Stream.of(
             ofLeadership,
             new MembershipProblems(observation).find(),
             concluded.ofNodes(),
@@ -66,6 +65,8 @@ public final class ClusterProblemFinder {
         .flatMap(List::stream)
         .flatMap(problem -> withoutRejectedConfirmation(problem, ofLeadership).stream())
         .map(problem -> withoutReplacedRemedy(problem, progress))
+        .toList();
+    return Stream.concat(OutageProblems.find(observation, ofExaminations, others).stream(), others.stream())
         .sorted(Comparator.comparing(ClusterProblem::severity))
         .toList();
   }

@@ -26,12 +26,12 @@ final class OutageProblems {
    * Returns the outages, with the step that ends each.
    *
    * @param ofExaminations all problems that examinations have found
-   * @param ofLeadership the reasons why there is no leader
+   * @param others the remaining problems, which say what would give the cluster a leader
    */
   static List<ClusterProblem> find(
       ClusterObservation observation,
       List<ClusterProblem> ofExaminations,
-      List<ClusterProblem> ofLeadership) {
+      List<ClusterProblem> others) {
     List<ClusterProblem> found = new ArrayList<>();
     InstanceProgress.findAll(
             ATTRIBUTE_PREFIX, observation.state(), observation.decision().assessment())
@@ -40,7 +40,7 @@ final class OutageProblems {
     ofExaminations.stream()
         .filter(each -> isOutage(each) && !reported.contains(each.subject()))
         .forEach(found::add);
-    return found.stream().map(each -> withRemedy(each, observation, ofLeadership)).toList();
+    return found.stream().map(each -> withRemedy(each, observation, others)).toList();
   }
 
   private static ClusterProblem toProblem(InstanceProgress report) {
@@ -54,7 +54,7 @@ final class OutageProblems {
 
   /** A primary with a record waits for a standby. Only a leader can record the end of that. */
   private static ClusterProblem withRemedy(
-      ClusterProblem outage, ClusterObservation observation, List<ClusterProblem> ofLeadership) {
+      ClusterProblem outage, ClusterObservation observation, List<ClusterProblem> others) {
     if (!EligibilityRecord.of(observation.overrides(), outage.subject()).exists()) {
       return outage;
     }
@@ -63,9 +63,9 @@ final class OutageProblems {
     if (observation.leader() == null) {
       cause += ". It cannot continue alone while the cluster has no leader";
       remedy =
-          ofLeadership.stream()
+          others.stream()
               .map(ClusterProblem::remedy)
-              .filter(each -> !each.equals(Remedy.NONE))
+              .filter(each -> each.kind().command().startsWith("drover stonith confirm"))
               .findFirst()
               .orElse(Remedy.NONE);
     }

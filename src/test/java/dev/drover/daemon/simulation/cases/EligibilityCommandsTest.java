@@ -148,7 +148,7 @@ class EligibilityCommandsTest {
     reportWaiting();
 
     assertThat(run("status"))
-        .containsSubsequence(WAITING, "has no leader", "stonith confirm", "n2");
+        .containsSubsequence(WAITING, "has no leader", "stonith confirm --it-is-off n2", "no quorum");
   }
 
   private void reportWaiting() {
