@@ -42,31 +42,33 @@ public final class ClusterProblemFinder {
         InstanceProgress.findAll(observation.state(), observation.decision().assessment());
     List<ClusterProblem> ofLeadership = new LeadershipProblems(observation).find();
     List<ClusterProblem> ofExaminations = findOfExaminations(observation);
-    List<ClusterProblem> others = Stream.of(
-            ofLeadership,
-            new MembershipProblems(observation).find(),
-            concluded.ofNodes(),
-            new SafetyGateProblems(observation).find(),
-            new DefaultMonitorProblems(observation).find(),
-            new ForeignStartProblems(observation).find(),
-            new KeyProblems(observation).find(),
-            new DatabaseProblems(observation).find(),
-            new HandoverProblems(observation).find(),
-            concluded.ofResources().stream().map(eligibility::explain).toList(),
-            eligibility.findSingleCopies(),
-            progress.stream().map(InstanceProgress::toProblem).toList(),
-            new HoldProblems(observation).find(),
-            new ProtectionProblems(observation).find(),
-            ofExaminations.stream().filter(each -> !OutageProblems.isOutage(each)).toList(),
-            Instability.findAll(observation.state().status(), observation.now()).stream()
-                .map(ClusterProblemFinder::toProblem)
-                .toList(),
-            observation.otherProblems())
-        .flatMap(List::stream)
-        .flatMap(problem -> withoutRejectedConfirmation(problem, ofLeadership).stream())
-        .map(problem -> withoutReplacedRemedy(problem, progress))
-        .toList();
-    return Stream.concat(OutageProblems.find(observation, ofExaminations, others).stream(), others.stream())
+    List<ClusterProblem> others =
+        Stream.of(
+                ofLeadership,
+                new MembershipProblems(observation).find(),
+                concluded.ofNodes(),
+                new SafetyGateProblems(observation).find(),
+                new DefaultMonitorProblems(observation).find(),
+                new ForeignStartProblems(observation).find(),
+                new KeyProblems(observation).find(),
+                new DatabaseProblems(observation).find(),
+                new HandoverProblems(observation).find(),
+                concluded.ofResources().stream().map(eligibility::explain).toList(),
+                eligibility.findSingleCopies(),
+                progress.stream().map(InstanceProgress::toProblem).toList(),
+                new HoldProblems(observation).find(),
+                new ProtectionProblems(observation).find(),
+                ofExaminations.stream().filter(each -> !OutageProblems.isOutage(each)).toList(),
+                Instability.findAll(observation.state().status(), observation.now()).stream()
+                    .map(ClusterProblemFinder::toProblem)
+                    .toList(),
+                observation.otherProblems())
+            .flatMap(List::stream)
+            .flatMap(problem -> withoutRejectedConfirmation(problem, ofLeadership).stream())
+            .map(problem -> withoutReplacedRemedy(problem, progress))
+            .toList();
+    return Stream.concat(
+            OutageProblems.find(observation, ofExaminations, others).stream(), others.stream())
         .sorted(Comparator.comparing(ClusterProblem::severity))
         .toList();
   }

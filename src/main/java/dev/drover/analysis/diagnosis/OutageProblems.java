@@ -65,7 +65,7 @@ final class OutageProblems {
       remedy =
           others.stream()
               .map(ClusterProblem::remedy)
-              .filter(each -> each.kind().command().startsWith("drover stonith confirm"))
+              .filter(each -> each.words().contains("confirm"))
               .findFirst()
               .orElse(Remedy.NONE);
     }

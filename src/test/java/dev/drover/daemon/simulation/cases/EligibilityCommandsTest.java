@@ -148,7 +148,8 @@ class EligibilityCommandsTest {
     reportWaiting();
 
     assertThat(run("status"))
-        .containsSubsequence(WAITING, "has no leader", "stonith confirm --it-is-off n2", "no quorum");
+        .containsSubsequence(
+            WAITING, "has no leader", "stonith confirm --it-is-off n2", "no quorum");
   }
 
   private void reportWaiting() {
