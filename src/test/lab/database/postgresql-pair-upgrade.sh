@@ -8,7 +8,8 @@
 . "$LAB/lib/alone-steps.sh"
 page=${STACK_FROM:?name the built checkout of the earlier release with --option from=DIR}/docs/postgresql.md
 replication=${STACK_REPLICATION:-asynchronous}
-steps=(start upgrade-standby switchover switchover upgrade-primary keeps-mode state-mode ready keeps-mode go-back keeps-mode switchover)
+steps=(start upgrade-standby switchover switchover upgrade-primary keeps-mode state-mode ready keeps-mode go-back keeps-mode)
+steps+=(ready switchover)
 lossless=${steps[*]}
 [ "$replication" = asynchronous ] || set_up+=('Make replication synchronous')
 # bin/record-agent finds the agent here.
