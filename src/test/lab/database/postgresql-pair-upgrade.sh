@@ -8,7 +8,8 @@
 . "$LAB/lib/alone-steps.sh"
 page=${STACK_FROM:?name the built checkout of the earlier release with --option from=DIR}/docs/postgresql.md
 replication=${STACK_REPLICATION:-asynchronous}
-steps=(start upgrade-standby switchover switchover upgrade-primary keeps-mode state-mode ready keeps-mode go-back keeps-mode switchover)
+steps=(start upgrade-standby switchover switchover upgrade-primary keeps-mode state-mode ready keeps-mode go-back keeps-mode)
+steps+=(ready switchover)
 lossless=${steps[*]}
 [ "$replication" = asynchronous ] || set_up+=('Make replication synchronous')
 # bin/record-agent finds the agent here.
@@ -16,8 +17,6 @@ AGENTS=/run/lab/shared/ocf
 
 edit_configuration() {
   [ "$replication" != synchronous ] || sed -i 's/^\( *\)maxlag: .*/&\n\1continue_alone_after: 3/' "$1"
-  sed -i -e '/^ *replication:/d' -e 's/^options:$/&\n  priority-fencing-delay: 15s\n  priority-fencing-power-check: true/' \
-    -e 's/promotable: true/&, priority: 10/' "$1"
 }
 
 boot() {
@@ -42,7 +41,7 @@ replace_release() {
   local before
   before=$(server_id "$1")
   try "the agent was not replaced" "${@:3}" "$1" && try "the daemon did not restart" stack restart "$1" "$2" &&
-    try "the pair did not form again" within 120 stack formed && settle "$primary" &&
+    try "the pair did not form again" within 120 stack formed &&
     try "the server on $1 was restarted" test "$(server_id "$1")" = "$before"
 }
 use_new_agent() { in_node "$1" umount --lazy "$AGENTS"/{lib,resource.d}/drover; }
