@@ -26,6 +26,7 @@ describe_older_data() {
   local problem="the data is another database than the one that was promoted last"
   [[ $1 != "${record[identity]}" ]] || problem="the data, at $(to_lsn "$3") on timeline $2, lacks what the last primary had at \
 $(to_lsn "${record[position]}") on timeline ${record[timeline]}"
+  [[ $1 != "${record[identity]}" ]] || (($2 <= record[timeline])) || problem+=", because its timeline has branched off earlier"
   echo "$problem; bring the newer data back, or accept this data with \`$ACCEPT_COMMAND $this_node\`"
 }
 

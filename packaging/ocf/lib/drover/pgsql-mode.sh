@@ -14,6 +14,8 @@ judge_mode() {
   [[ -n $synchronous_names ]] || has_record || has_override synchronous_standby_names || own_names=''
   if [[ $replication = asynchronous ]]; then
     mode=asynchronous
+  elif [[ $replication != @(|synchronous|strict) ]]; then
+    mode=${record[mode]} naming=${record[naming]:-fixed}
   elif [[ $are_files_usable != t ]]; then
     mode=${record[mode]:+${replication:-${record[mode]}}} naming=${record[naming]:-fixed}
   elif [[ -n $replication || ( -z $own_names && $is_new_database = t ) ]]; then

@@ -193,3 +193,12 @@ case_third-node-that-is-marked-and-ahead-is-promoted() {
   returns 0 node3 promote
   require "node3 has lost a commit" has_rows node3 'a b'
 }
+
+case_mistyped-mode-changes-nothing() {
+  start_default_pair
+  parameters=(replication=stirct)
+  returns 0 node1 reload
+  monitor_primary node1
+  await_protection node1 node2
+  examination_says 2 node1 'replication is .stirct.'
+}

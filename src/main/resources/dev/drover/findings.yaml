@@ -616,11 +616,11 @@ Agents and units:
     text: |-
       A parameter that the agent requires is not set.
   parameter-invalid:
-    severity: [broken]
+    severity: [blocks-change, broken]
     text: |-
       A value is not among those that the agent's metadata list. For a fence
-      agent, numbers and booleans are checked too: its `delay` must be `10`, not
-      `10s`.
+      agent and Drover's PostgreSQL agent, numbers and booleans are checked too:
+      a `delay` must be `10`, not `10s`.
   starts-at-boot:
     severity: [danger]
     text: |-

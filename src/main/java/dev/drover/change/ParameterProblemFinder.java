@@ -6,6 +6,7 @@ import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.AgentMetadata.Parameter;
 import dev.drover.model.AgentId;
+import dev.drover.model.fact.AgentTrait;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.fact.InvalidParameter;
@@ -95,16 +96,16 @@ final class ParameterProblemFinder {
 
   private static List<InvalidParameter> findInvalidValues(
       ResourceConfig resource, AgentMetadata metadata) {
-    boolean isFenceAgent = Objects.requireNonNull(resource.agent()).isFenceDevice();
+    AgentId agent = Objects.requireNonNull(resource.agent());
     List<InvalidParameter> invalid = new ArrayList<>();
     for (Parameter parameter : metadata.parameters()) {
-      if (isFenceAgent && FenceAgentMetadata.CLUSTER_PARAMETERS.contains(parameter.name())) {
+      if (agent.isFenceDevice() && FenceAgentMetadata.CLUSTER_PARAMETERS.contains(parameter.name())) {
         continue;
       }
       resource.parameters().stream()
           .map(set -> set.values().getOrDefault(parameter.name(), "").strip())
           .filter(value -> !value.isEmpty() && !Secrets.isSecretName(parameter.name()))
-          .flatMap(value -> findUnmetExpectation(parameter, value, isFenceAgent).stream())
+          .flatMap(value -> findUnmetExpectation(parameter, value, agent).stream())
           .forEach(
               expected ->
                   invalid.add(new InvalidParameter(resource.id(), parameter.name(), expected)));
@@ -112,17 +113,19 @@ final class ParameterProblemFinder {
     return invalid;
   }
 
-  /** Only fence agents enforce their types. Many OCF agents accept `5s` for an integer. */
+  /** Many OCF agents accept `5s` for an integer. */
   private static Optional<String> findUnmetExpectation(
-      Parameter parameter, String value, boolean isFenceAgent) {
+      Parameter parameter, String value, AgentId agent) {
+    boolean isExact = AgentTrait.ENFORCES_TYPES.appliesTo(agent);
+    boolean enforcesTypes = isExact || agent.isFenceDevice();
     if (!parameter.values().isEmpty()
-        && parameter.values().stream().noneMatch(value::equalsIgnoreCase)) {
+        && parameter.values().stream().noneMatch(isExact ? value::equals : value::equalsIgnoreCase)) {
       return Optional.of("one of " + String.join(", ", parameter.values()));
     }
-    if (isFenceAgent && parameter.type().matches("integer|second") && !value.matches("[-+]?\\d+")) {
+    if (enforcesTypes && parameter.type().matches("integer|second") && !value.matches("[-+]?\\d+")) {
       return Optional.of("a whole number without a unit");
     }
-    if (isFenceAgent
+    if (enforcesTypes
         && parameter.type().equals("boolean")
         && ValueParser.parseBoolean(value).isEmpty()) {
       return Optional.of("true or false");

@@ -6,7 +6,10 @@ import dev.drover.explanation.reason.Reason.Effect;
 import dev.drover.explanation.reason.Reason.MemberBanned;
 import dev.drover.explanation.reason.Reason.NegativeAgentScore;
 import dev.drover.explanation.reason.Reason.Relation;
+import dev.drover.model.AgentId;
 import dev.drover.model.Role;
+import dev.drover.model.fact.AgentTrait;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.fact.AwaitsSuccessor;
 import dev.drover.model.fact.Frozen;
 import dev.drover.model.fact.HasReason;
@@ -179,6 +182,16 @@ final class PromotionObstacleFinder {
             : reason
                 .referringTo(
                     List.of(new StateReference(Kind.PROMOTION_SCORE, node.name(), attribute)))
-                .advising(RemedyKind.CHECK_AGENT.of(clone.id(), attribute)));
+                .advising(findRemedyForScore(clone, instance, node.name(), attribute)));
+  }
+
+  /** An agent that keeps a record also lowers its score when it has refused a promotion. */
+  private Remedy findRemedyForScore(ResourceAssessment clone, ResourceAssessment instance, String node, String attribute) {
+    Remedy check = RemedyKind.CHECK_AGENT.of(clone.id(), attribute);
+    boolean isPromoted = clone.primitives().anyMatch(each -> context.isPromotedNext(each.id()));
+    String primitive = InstanceName.primitiveOf(instance.id());
+    AgentId agent = instance.agent();
+    boolean keepsRecord = agent != null && AgentTrait.RECORDS_ELIGIBILITY.appliesTo(agent);
+    return isPromoted || !keepsRecord ? check : check.followedBy(RemedyKind.ACCEPT_LOST_DATA.of(node, primitive));
   }
 }

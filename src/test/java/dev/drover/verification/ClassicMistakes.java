@@ -240,7 +240,11 @@ final class ClassicMistakes {
             .fixed(),
         reports("parameter-invalid", "off-a", requiring("second"), ofA("wait: 5s")).fixed(),
         reports("parameter-invalid", "off-a", requiring("select", "5", "long"), ofA("wait: lng"))
-            .unless("lng => LONG"));
+            .unless("lng => LONG"),
+        reports("parameter-invalid", "pg", requiring("integer"), primitive("pg", "ocf:drover:pgsql-rejoin", "wait: 5s"))
+            .unless("wait: 5s => wait: 5"),
+        reports("parameter-invalid", "pg", requiring("select", "strict"), primitive("pg", "ocf:drover:pgsql-rejoin", "wait: Strict"))
+            .unless("Strict => strict"));
   }
 
   private static List<Case> health() {

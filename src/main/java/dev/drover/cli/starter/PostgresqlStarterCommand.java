@@ -79,7 +79,7 @@ final class PostgresqlStarterCommand extends StarterCommand {
       return continuesAlone ? Optional.of(SYNCHRONOUS) : Optional.empty();
     }
     if (!MODES.contains(replication)) {
-      throw UsageException.unknownWord(replication, "a mode of `--replication`", MODES);
+      throw UsageException.unknownWord(replication, "synchronous, strict or asynchronous", MODES);
     }
     if (continuesAlone && !replication.equals(SYNCHRONOUS)) {
       throw new UsageException(

@@ -37,6 +37,8 @@ public enum AgentTrait {
   DRBD,
   /** An operator must rebuild a former primary before its node returns. */
   NEEDS_MANUAL_REJOIN,
+  /** It does not start with a value that its metadata do not allow. */
+  ENFORCES_TYPES,
   /** It records which nodes are eligible for promotion, and can renew a void record. */
   RECORDS_ELIGIBILITY,
   /** Its {@code validate-all} was seen to be harmless and true on an idle node. */

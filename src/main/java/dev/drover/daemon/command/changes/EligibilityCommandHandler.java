@@ -8,6 +8,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.problem.ProblemText;
+import dev.drover.model.status.NodeState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.AcceptData;
@@ -47,6 +48,7 @@ public final class EligibilityCommandHandler {
               .formatted(primitive.id(), ProblemText.join(others), node, command.resource()));
       return;
     }
+    boolean isOnline = request.state().status().findNode(node).filter(NodeState::belongsToCluster).isPresent();
     Set<Flag> flags = record.flags();
     flags.retainAll(Set.of(Flag.PAUSED));
     List<ConfigurationOverride> changes =
@@ -58,8 +60,8 @@ public final class EligibilityCommandHandler {
     append(
         record,
         changes,
-        "The data of %s on %s is accepted, and can be promoted. What only other nodes have is given up"
-            .formatted(primitive.id(), node),
+        "The data of %s on %s is accepted, and can be promoted%s. What only other nodes have is given up"
+            .formatted(primitive.id(), node, isOnline ? "" : " once that node is back"),
         request);
   }
 

@@ -96,6 +96,7 @@ class EligibilityCommandsTest {
     assertThat(stateOn("n2")).isNotEqualTo(State.PROMOTED);
     assertThat(run("status")).contains("drover resource accept-data db n2");
 
+    assertThat(run("resource accept-data db n1")).contains("once that node is back");
     succeed("resource accept-data db-clone n2");
 
     awaitPrimary("n2");
