@@ -34,6 +34,8 @@ use_earlier_agent() {
   for directory in {lib,resource.d}/drover; do
     in_node "$1" mount --bind "$STACK_FROM/packaging/ocf/$directory" "$AGENTS/$directory"
   done
+  # The page runs pgsql-setup from here.
+  in_node "$1" mount --bind "$STACK_FROM/packaging/ocf/lib/drover" /usr/lib/ocf/lib/drover
 }
 
 # replace_release NODE PROGRAM COMMAND…: replaces the agent by that command, and restarts the daemon, as a package does.
@@ -44,7 +46,7 @@ replace_release() {
     try "the pair did not form again" within 120 stack formed &&
     try "the server on $1 was restarted" test "$(server_id "$1")" = "$before"
 }
-use_new_agent() { in_node "$1" umount --lazy "$AGENTS"/{lib,resource.d}/drover; }
+use_new_agent() { in_node "$1" umount --lazy "$AGENTS"/{lib,resource.d}/drover /usr/lib/ocf/lib/drover; }
 
 step_upgrade-standby() { undisturbed replace_release "$(standby)" "$DROVER" use_new_agent; }
 step_upgrade-primary() { undisturbed replace_release "$primary" "$DROVER" use_new_agent; }

@@ -42,6 +42,7 @@
 "A clone or bundle takes a role if an instance does, and none keeps it meanwhile":
   fires:
     given:
+      - Resource: {id: webs, kind: CLONE}
       - TakesRole: [web, STARTED]
       - Part: [web, webs, true, n1]
     concludes: [{TakesRole: [webs, STARTED]}]

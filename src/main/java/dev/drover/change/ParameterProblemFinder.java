@@ -6,9 +6,9 @@ import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.AgentMetadata.Parameter;
 import dev.drover.model.AgentId;
-import dev.drover.model.fact.AgentTrait;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.Secrets;
+import dev.drover.model.fact.AgentTrait;
 import dev.drover.model.fact.InvalidParameter;
 import dev.drover.model.fact.ParameterMistake;
 import dev.drover.model.fact.ValueParser;
@@ -99,7 +99,8 @@ final class ParameterProblemFinder {
     AgentId agent = Objects.requireNonNull(resource.agent());
     List<InvalidParameter> invalid = new ArrayList<>();
     for (Parameter parameter : metadata.parameters()) {
-      if (agent.isFenceDevice() && FenceAgentMetadata.CLUSTER_PARAMETERS.contains(parameter.name())) {
+      if (agent.isFenceDevice()
+          && FenceAgentMetadata.CLUSTER_PARAMETERS.contains(parameter.name())) {
         continue;
       }
       resource.parameters().stream()
@@ -119,10 +120,13 @@ final class ParameterProblemFinder {
     boolean isExact = AgentTrait.ENFORCES_TYPES.appliesTo(agent);
     boolean enforcesTypes = isExact || agent.isFenceDevice();
     if (!parameter.values().isEmpty()
-        && parameter.values().stream().noneMatch(isExact ? value::equals : value::equalsIgnoreCase)) {
+        && parameter.values().stream()
+            .noneMatch(isExact ? value::equals : value::equalsIgnoreCase)) {
       return Optional.of("one of " + String.join(", ", parameter.values()));
     }
-    if (enforcesTypes && parameter.type().matches("integer|second") && !value.matches("[-+]?\\d+")) {
+    if (enforcesTypes
+        && parameter.type().matches("integer|second")
+        && !value.matches("[-+]?\\d+")) {
       return Optional.of("a whole number without a unit");
     }
     if (enforcesTypes

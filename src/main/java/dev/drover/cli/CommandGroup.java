@@ -33,7 +33,9 @@ record CommandGroup(String title, String names) {
           new CommandGroup("Groups and clones", "group ungroup clone promotable master unclone"),
           new CommandGroup(
               "Control", "enable disable restart switchover move ban clear manage unmanage"),
-          new CommandGroup("Recover", "check cleanup refresh skip-wait unguard debug"),
+          new CommandGroup(
+              "Recover",
+              "check cleanup refresh skip-wait continue-alone accept-data unguard debug"),
           new CommandGroup("Find agents", "agents describe standards providers"));
   static final Map<String, List<CommandGroup>> BY_COMMAND =
       Map.of("drover", TOP, "resource", RESOURCE);

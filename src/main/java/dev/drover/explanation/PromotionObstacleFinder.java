@@ -9,7 +9,6 @@ import dev.drover.explanation.reason.Reason.Relation;
 import dev.drover.model.AgentId;
 import dev.drover.model.Role;
 import dev.drover.model.fact.AgentTrait;
-import dev.drover.model.status.InstanceName;
 import dev.drover.model.fact.AwaitsSuccessor;
 import dev.drover.model.fact.Frozen;
 import dev.drover.model.fact.HasReason;
@@ -24,6 +23,7 @@ import dev.drover.model.plan.StateReference.Kind;
 import dev.drover.model.problem.Remedy;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.IneligibilityAttribute;
+import dev.drover.model.status.InstanceName;
 import dev.drover.scheduler.placement.ScoreHistory.AgentScore;
 import dev.drover.scheduler.placement.ScoreHistory.Candidate;
 import dev.drover.scheduler.placement.ScoreHistory.ScoreTerm;
@@ -186,12 +186,15 @@ final class PromotionObstacleFinder {
   }
 
   /** An agent that keeps a record also lowers its score when it has refused a promotion. */
-  private Remedy findRemedyForScore(ResourceAssessment clone, ResourceAssessment instance, String node, String attribute) {
+  private Remedy findRemedyForScore(
+      ResourceAssessment clone, ResourceAssessment instance, String node, String attribute) {
     Remedy check = RemedyKind.CHECK_AGENT.of(clone.id(), attribute);
     boolean isPromoted = clone.primitives().anyMatch(each -> context.isPromotedNext(each.id()));
     String primitive = InstanceName.primitiveOf(instance.id());
     AgentId agent = instance.agent();
     boolean keepsRecord = agent != null && AgentTrait.RECORDS_ELIGIBILITY.appliesTo(agent);
-    return isPromoted || !keepsRecord ? check : check.followedBy(RemedyKind.ACCEPT_LOST_DATA.of(node, primitive));
+    return isPromoted || !keepsRecord
+        ? check
+        : check.followedBy(RemedyKind.ACCEPT_LOST_DATA.of(node, primitive));
   }
 }

@@ -241,9 +241,17 @@ final class ClassicMistakes {
         reports("parameter-invalid", "off-a", requiring("second"), ofA("wait: 5s")).fixed(),
         reports("parameter-invalid", "off-a", requiring("select", "5", "long"), ofA("wait: lng"))
             .unless("lng => LONG"),
-        reports("parameter-invalid", "pg", requiring("integer"), primitive("pg", "ocf:drover:pgsql-rejoin", "wait: 5s"))
+        reports(
+                "parameter-invalid",
+                "pg",
+                requiring("integer"),
+                primitive("pg", "ocf:drover:pgsql-rejoin", "wait: 5s"))
             .unless("wait: 5s => wait: 5"),
-        reports("parameter-invalid", "pg", requiring("select", "strict"), primitive("pg", "ocf:drover:pgsql-rejoin", "wait: Strict"))
+        reports(
+                "parameter-invalid",
+                "pg",
+                requiring("select", "strict"),
+                primitive("pg", "ocf:drover:pgsql-rejoin", "wait: Strict"))
             .unless("Strict => strict"));
   }
 

@@ -48,7 +48,8 @@ public final class EligibilityCommandHandler {
               .formatted(primitive.id(), ProblemText.join(others), node, command.resource()));
       return;
     }
-    boolean isOnline = request.state().status().findNode(node).filter(NodeState::belongsToCluster).isPresent();
+    boolean isOnline =
+        request.state().status().findNode(node).filter(NodeState::belongsToCluster).isPresent();
     Set<Flag> flags = record.flags();
     flags.retainAll(Set.of(Flag.PAUSED));
     List<ConfigurationOverride> changes =
