@@ -25,7 +25,6 @@ steps:
     then:
       - happens: fence node1
       - never: promote db
-      - {because: db-clone, says: drover resource accept-data db node2}
   - when:
       - comes-up: node1
     then:

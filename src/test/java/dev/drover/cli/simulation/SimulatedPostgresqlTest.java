@@ -65,6 +65,14 @@ class SimulatedPostgresqlTest {
   }
 
   @Test
+  void whyNamesTheLastResortForANegativeScore() {
+    String scenario = "scenarios/postgresql-pair/postgresql-pair-stalled-standby.yaml";
+
+    assertThat(CommandResult.run("why db-clone --at 3 " + scenario).output())
+        .contains("drover resource accept-data db node2");
+  }
+
+  @Test
   void asynchronousPrimaryMarksNoNode() throws InputException {
     StepReport step = after("replication: asynchronous", new NodeEvent.LosesPower("b"));
 
