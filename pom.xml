@@ -19,7 +19,6 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
-    <oldest.maven>3.8</oldest.maven>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- fixed, so that the same sources give the same jar -->
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -34,10 +33,11 @@
          within minutes, and all later tests would then be interpreted. Decisions are quicker with the parallel
          collector and huge pages. A full collection would cost the daemons of tests their leader, so the spaces
          begin large, and System.gc() does nothing. Survivors are copied only twice, which shortens the other pauses.
-         `NetworkGuard` needs the open package. -->
+         `NetworkGuard` loads an agent. -->
     <argLine>${test.compiler} -XX:ReservedCodeCacheSize=512m -XX:+UseParallelGC -XX:InitialRAMPercentage=25
       -XX:MetaspaceSize=2g -XX:+DisableExplicitGC -XX:InitialTenuringThreshold=1 -XX:MaxTenuringThreshold=1
-      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --add-opens=java.base/java.lang=ALL-UNNAMED</argLine>
+      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+EnableDynamicAgentLoading
+      -Djdk.attach.allowAttachSelf</argLine>
     <!-- `-Dgroups=NAME` runs one of these levels instead; see `TestLevel`. -->
     <groups>!(lint | real | sweeps | slow | systemd | containers | lab)</groups>
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
@@ -56,15 +56,15 @@
     <ratis.version>3.3.0</ratis.version>
     <dbus.version>5.2.2</dbus.version>
     <packager.version>0.21.0</packager.version>
+    <bytebuddy.version>1.18.18</bytebuddy.version>
     <junit.version>6.1.3</junit.version>
-    <surefire.version>3.5.4</surefire.version>
+    <surefire.version>3.7.0</surefire.version>
     <!-- The parsers of Cucumber 8 have other signatures: built with them, Drover would fail in projects with Cucumber 7. -->
-    <cucumber.version>7.34.3</cucumber.version>
+    <cucumber.version>7.34.9</cucumber.version>
     <!-- Warnings fail no build, but their checks take time. `-Derrorprone.warnings=` shows them. -->
     <errorprone.warnings>-XepDisableAllWarnings</errorprone.warnings>
-    <!-- the last releases that run on Java 17 -->
-    <errorprone.version>2.42.0</errorprone.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
   </properties>
 
   <dependencyManagement>
@@ -178,7 +178,7 @@
     <dependency>
       <groupId>com.fasterxml.woodstox</groupId>
       <artifactId>woodstox-core</artifactId>
-      <version>7.3.0</version>
+      <version>7.4.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>
@@ -346,7 +346,7 @@
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
-      <version>2.0.1</version>
+      <version>2.0.8</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -362,15 +362,27 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>net.bytebuddy</groupId>
+      <artifactId>byte-buddy</artifactId>
+      <version>${bytebuddy.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.bytebuddy</groupId>
+      <artifactId>byte-buddy-agent</artifactId>
+      <version>${bytebuddy.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
-      <version>4.3.0</version>
+      <version>4.4.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
-      <version>1.5.0</version>
+      <version>1.5.1</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -394,7 +406,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.3</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <goals>
@@ -406,7 +418,7 @@
                   <version>[17,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[${oldest.maven},)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <dependencyConvergence>
                   <excludedScopes>
@@ -421,12 +433,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
           <compilerArgs>
@@ -465,7 +477,7 @@
         <!-- rules/ becomes classes in the jar, so that a start need not compile it -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <id>precompile-rules</id>
@@ -544,7 +556,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.9.0</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <id>libraries-beside-the-jar</id>
@@ -562,7 +574,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.4.2</version>
+        <version>3.5.1</version>
         <configuration>
           <!-- ./drover starts a build if the jar is older than a source file -->
           <forceCreation>true</forceCreation>
@@ -596,7 +608,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.1.0</version>
+        <version>3.12.0</version>
         <configuration>
           <lineEndings>UNIX</lineEndings>
           <java>
@@ -739,10 +751,6 @@
       <!-- `-Ppackaging` adds the three packages, their documents, and the tests of their contents. `packaging/stage` lists
            the installed files. -->
       <id>packaging</id>
-      <properties>
-        <!-- for the plugin that writes the man pages -->
-        <oldest.maven>3.8.5</oldest.maven>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -836,7 +844,7 @@
           <plugin>
             <groupId>org.asciidoctor</groupId>
             <artifactId>asciidoctor-maven-plugin</artifactId>
-            <version>3.1.1</version>
+            <version>3.3.0</version>
             <executions>
               <execution>
                 <id>man-pages</id>
@@ -924,12 +932,13 @@
                 <path>
                   <groupId>com.uber.nullaway</groupId>
                   <artifactId>nullaway</artifactId>
-                  <version>0.14.3</version>
+                  <version>0.14.4</version>
                 </path>
               </annotationProcessorPaths>
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xplugin:ErrorProne ${errorprone.warnings} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.drover -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup</arg>
               </compilerArgs>
             </configuration>
@@ -949,7 +958,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-clean-plugin</artifactId>
-            <version>3.2.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <phase>initialize</phase>
@@ -970,7 +979,7 @@
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.15</version>
+            <version>0.8.16</version>
             <configuration>
               <includes>
                 <!-- to instrument libraries, too, would slow the tests -->
@@ -1013,7 +1022,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>versions-maven-plugin</artifactId>
-            <version>2.18.0</version>
+            <version>2.26.1</version>
             <configuration>
               <!-- The imported BOMs name many libraries that Drover does not use. -->
               <processDependencyManagementTransitive>false</processDependencyManagementTransitive>

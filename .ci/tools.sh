@@ -9,11 +9,16 @@ install() {
     "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive RUNLEVEL=1 apt-get install -q -y --no-install-recommends "$@"
 }
 
+# Debian's Maven is too old for the build, so it only fetches the present one.
 install_build_tools() {
-  local missing=()
-  command -v javac >/dev/null || missing+=(openjdk-17-jdk-headless)
-  command -v mvn >/dev/null || missing+=(maven)
-  [ ${#missing[@]} -eq 0 ] || install "${missing[@]}"
+  local maven=3.10.3 directory=$HOME/.cache/drover-maven
+  command -v javac >/dev/null || install default-jdk-headless || return
+  command -v mvn >/dev/null || install maven || return
+  [[ $(mvn -B --version) =~ Maven\ 3\.[0-9]\. ]] || return 0
+  mkdir -p "$directory"
+  (cd "$directory" && mvn -B -q dependency:copy -DoutputDirectory=. "-Dartifact=org.apache.maven:apache-maven:$maven:tar.gz:bin" &&
+    tar -xzf "apache-maven-$maven-bin.tar.gz") || return
+  PATH=$directory/apache-maven-$maven/bin:$PATH
 }
 
 install_missing() {
@@ -50,10 +55,9 @@ run_unskipped() {
 install_linters() {
   local directory=$PWD/target/linters ruff=0.16.9
   install_missing shellcheck
-  command -v npm >/dev/null || install npm
   mkdir -p "$directory"
   cp .ci/linters/package.json "$directory"
-  npm install --prefix "$directory" --ignore-scripts --no-audit --no-fund --loglevel error
+  npm install --prefix "$directory" --engine-strict --ignore-scripts --no-audit --no-fund --loglevel error
   if [ "$("$directory/ruff/bin/ruff" --version 2>/dev/null)" = "ruff $ruff" ]; then
     return
   elif command -v micromamba >/dev/null; then

@@ -39,4 +39,8 @@ jobs:
           # The tests of upgrades read the rules of earlier releases from their commits.
           fetch-depth: 0
           persist-credentials: false
+      - uses: actions/setup-java@v4
+        with: {distribution: temurin, java-version: 25}
+      - uses: actions/setup-node@v4
+        with: {node-version: 26}
       - run: .ci/run ${{ matrix.check }}

@@ -378,7 +378,7 @@ class LauncherTest {
     assertEquals(
         """
         error: %s/bin/java has no compiler, which is needed to build Drover
-        hint: run `apt-get install openjdk-17-jdk-headless maven` (Debian)
+        hint: run `apt-get install default-jdk-headless` (Debian)
         """
             .formatted(javaHome),
         start("rules"));

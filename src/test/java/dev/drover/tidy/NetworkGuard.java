@@ -1,97 +1,95 @@
 package dev.drover.tidy;
 
+import static net.bytebuddy.matcher.ElementMatchers.named;
+import static net.bytebuddy.matcher.ElementMatchers.none;
+import static net.bytebuddy.matcher.ElementMatchers.takesArgument;
+import static net.bytebuddy.matcher.ElementMatchers.takesArguments;
+
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
+import java.net.SocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.Permission;
-import java.util.Map;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ForkJoinWorkerThread;
-import org.junit.platform.commons.util.ExceptionUtils;
+import java.util.concurrent.atomic.AtomicBoolean;
+import net.bytebuddy.agent.ByteBuddyAgent;
+import net.bytebuddy.agent.builder.AgentBuilder;
+import net.bytebuddy.agent.builder.ResettableClassFileTransformer;
+import net.bytebuddy.asm.Advice;
+import net.bytebuddy.description.method.MethodDescription;
+import net.bytebuddy.matcher.ElementMatcher;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
 /**
  * Makes other machines unreachable, and their names unknown, for the sockets of the tests' JVM.
- * Child processes and native code are not covered. Only Java 17 offers this hook by default.
+ * Child processes and native code are not covered. The checks are copied into classes of the JDK,
+ * so they can use no others.
  */
-@SuppressWarnings("removal")
-public final class NetworkGuard extends SecurityManager implements LauncherSessionListener {
-  private static final int NAME_LOOKUP = -1;
-  private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
+public final class NetworkGuard implements LauncherSessionListener {
+  private static final AtomicBoolean IS_INSTALLED = new AtomicBoolean();
 
-  /** Keeps the common pool's threads ordinary, which a security manager would restrict. */
-  public static final class OrdinaryThreads implements ForkJoinPool.ForkJoinWorkerThreadFactory {
-    @Override
-    public ForkJoinWorkerThread newThread(ForkJoinPool pool) {
-      return ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(pool);
+  private static final class Connection {
+    @Advice.OnMethodEnter
+    static void check(@Advice.Argument(2) InetAddress address) throws IOException {
+      if (!address.isLoopbackAddress() && !address.isAnyLocalAddress()) {
+        throw new NoRouteToHostException(address + ": tests may connect only to loopback");
+      }
+    }
+  }
+
+  private static final class Datagram {
+    @Advice.OnMethodEnter
+    static void check(@Advice.Argument(1) SocketAddress target) throws IOException {
+      if (target instanceof InetSocketAddress socket
+          && !socket.isUnresolved()
+          && !socket.getAddress().isLoopbackAddress()) {
+        throw new NoRouteToHostException(target + ": tests may send only to loopback");
+      }
+    }
+  }
+
+  private static final class Lookup {
+    @Advice.OnMethodEnter
+    static void check(@Advice.Argument(0) String host) throws IOException {
+      String own = Files.readAllLines(Path.of("/proc/sys/kernel/hostname")).get(0);
+      if (!host.equals("localhost") && !host.equals(own)) {
+        throw new UnknownHostException(host + ": tests may not look up other machines");
+      }
     }
   }
 
   @Override
   public void launcherSessionOpened(LauncherSession session) {
-    if (Runtime.version().feature() == 17 && System.getSecurityManager() == null) {
-      System.setProperty(
-          "java.util.concurrent.ForkJoinPool.common.threadFactory",
-          OrdinaryThreads.class.getName());
-      suppressDeprecationWarning();
-      System.setSecurityManager(this);
+    if (IS_INSTALLED.compareAndSet(false, true)) {
+      guard("sun.nio.ch.Net", named("connect").and(takesArguments(4)), Connection.class);
+      guard(
+          "sun.nio.ch.DatagramChannelImpl",
+          named("send").and(takesArgument(1, SocketAddress.class)),
+          Datagram.class);
+      guard("java.net.InetAddress", named("getAddressesFromNameService"), Lookup.class);
     }
   }
 
-  /** Java 17 has no option for this, but it warns only once for each calling class. */
-  @SuppressWarnings("unchecked")
-  private static void suppressDeprecationWarning() {
+  /** Changes the class at once, so that no transformer slows the loading of other classes. */
+  private static void guard(String type, ElementMatcher<MethodDescription> method, Class<?> check) {
     try {
-      Field callers = Class.forName("java.lang.System$CallersHolder").getDeclaredField("callers");
-      if (callers.trySetAccessible()) {
-        ((Map<Class<?>, Boolean>) callers.get(null)).put(NetworkGuard.class, true);
-      }
-    } catch (ReflectiveOperationException otherImplementation) {
-      // The warning is harmless.
+      Class.forName(type);
+    } catch (ClassNotFoundException otherJdk) {
+      throw new IllegalStateException("the tests cannot be kept from the network", otherJdk);
     }
+    ResettableClassFileTransformer transformer =
+        new AgentBuilder.Default()
+            .disableClassFormatChanges()
+            .with(AgentBuilder.RedefinitionStrategy.RETRANSFORMATION)
+            .with(AgentBuilder.Listener.StreamWriting.toSystemError().withErrorsOnly())
+            .ignore(none())
+            .type(named(type))
+            .transform((builder, description, loader, module, domain) ->
+                builder.visit(Advice.to(check).on(method)))
+            .installOn(ByteBuddyAgent.install());
+    ByteBuddyAgent.getInstrumentation().removeTransformer(transformer);
   }
-
-  @Override
-  public void checkConnect(String host, int port) {
-    try {
-      if (!host.matches("\\d+(\\.\\d+){3}|.*:.*")) {
-        requireOwnName(host);
-      } else if (port != NAME_LOOKUP) {
-        requireOwnAddress(InetAddress.getByName(host));
-      }
-    } catch (IOException refused) {
-      // The callers declare it, and the code under test handles it as it would in a real network.
-      throw ExceptionUtils.throwAsUncheckedException(refused);
-    }
-  }
-
-  private static void requireOwnName(String host) throws IOException {
-    if (!host.equals("localhost") && !host.equals(Files.readAllLines(HOST_NAME).get(0))) {
-      throw new UnknownHostException(host + ": tests may not look up other machines");
-    }
-  }
-
-  private static void requireOwnAddress(InetAddress address) throws IOException {
-    if (!address.isLoopbackAddress() && !address.isAnyLocalAddress()) {
-      throw new NoRouteToHostException(address + ": tests may connect only to loopback");
-    }
-  }
-
-  @Override
-  public void checkPermission(Permission permission) {}
-
-  @Override
-  public void checkPermission(Permission permission, Object context) {}
-
-  /** Skips the creation of a permission for each file, which takes time. */
-  @Override
-  public void checkRead(String file) {}
-
-  @Override
-  public void checkPackageAccess(String name) {}
 }
