@@ -81,7 +81,8 @@ public final class RpmPackage {
         Drover keeps services running on a small group of machines. It decides what
         runs where, in which order, and which machine must be fenced first. It reads
         its own YAML files and the CIB of Pacemaker, and runs the same resource agents
-        and fence agents.""");
+        and fence agents.\
+        """);
     information.setLicense("Apache-2.0");
     information.setPackager("The Drover developers <developers@drover.invalid>");
     // Tools take a package without this name for a source package.

@@ -166,9 +166,8 @@ final class ThirdPartyDocuments {
     List<String> lines = new ArrayList<>();
     lines.add("Drover includes unchanged copies of these libraries. Each text applies to the jars");
     lines.add("above it, or to a part of them. drover.cdx.json names the licence of each library.");
-    jarsByText.forEach(
-        (text, jars) ->
-            lines.addAll(List.of("", "=".repeat(100), String.join("\n", jars), "", text)));
+    jarsByText.forEach((text, jars) ->
+        lines.addAll(List.of("", "=".repeat(100), String.join("\n", jars), "", text)));
     return String.join("\n", lines) + "\n";
   }
 

@@ -94,20 +94,18 @@ final class FactDescriptionGenerator {
                 Collectors.toMap(tag -> tag.getName().orElse(""), tag -> text(tag.getContent())));
     List<FactDescription.Field> fields =
         fact.getParameters().stream()
-            .map(
-                field ->
-                    new FactDescription.Field(
-                        field.getNameAsString(),
-                        type(field),
-                        meanings.getOrDefault(field.getNameAsString(), "")))
+            .map(field ->
+                new FactDescription.Field(
+                    field.getNameAsString(),
+                    type(field),
+                    meanings.getOrDefault(field.getNameAsString(), "")))
             .toList();
     List<FactDescription.Factory> factories =
         fact.getMethods().stream()
             .filter(method -> method.isPublic() && method.isStatic())
-            .map(
-                method ->
-                    new FactDescription.Factory(
-                        method.getNameAsString(), parameters(method), meaning(method)))
+            .map(method ->
+                new FactDescription.Factory(
+                    method.getNameAsString(), parameters(method), meaning(method)))
             .toList();
     return new FactDescription(
         fact.getNameAsString(),
@@ -156,10 +154,9 @@ final class FactDescriptionGenerator {
       RecordDeclaration fact, List<CompilationUnit> units) {
     Stream<MethodDeclaration> inherited =
         fact.getImplementedTypes().stream()
-            .flatMap(
-                type ->
-                    units.stream()
-                        .flatMap(unit -> unit.getInterfaceByName(type.getNameAsString()).stream()))
+            .flatMap(type ->
+                units.stream()
+                    .flatMap(unit -> unit.getInterfaceByName(type.getNameAsString()).stream()))
             .flatMap(type -> type.getMethods().stream())
             .filter(MethodDeclaration::isDefault);
     return Stream.concat(fact.getMethods().stream(), inherited)
@@ -167,10 +164,9 @@ final class FactDescriptionGenerator {
         .filter(
             method -> !List.of("toString", "equals", "hashCode").contains(method.getNameAsString()))
         .filter(method -> fact.getParameterByName(method.getNameAsString()).isEmpty())
-        .map(
-            method ->
-                new FactDescription.Method(
-                    method.getNameAsString(), parameters(method), type(method), meaning(method)))
+        .map(method ->
+            new FactDescription.Method(
+                method.getNameAsString(), parameters(method), type(method), meaning(method)))
         .toList();
   }
 

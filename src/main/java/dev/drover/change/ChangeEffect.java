@@ -126,11 +126,9 @@ public record ChangeEffect(
   private static String describe(List<HandoverWait> waits) {
     return paragraph(
         waits.stream()
-            .map(
-                wait ->
-                    "%s first waits on %s for its handover: a margin of %s, and a new block"
-                        .formatted(
-                            wait.resource(), wait.node(), DurationFormat.format(wait.margin())))
+            .map(wait ->
+                "%s first waits on %s for its handover: a margin of %s, and a new block"
+                    .formatted(wait.resource(), wait.node(), DurationFormat.format(wait.margin())))
             .distinct()
             .toList());
   }

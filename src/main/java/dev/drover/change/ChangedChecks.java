@@ -97,10 +97,8 @@ public record ChangedChecks(
     skipped.stream()
         .filter(trial -> !trial.wasCutShort())
         .findFirst()
-        .ifPresent(
-            trial ->
-                lines.add(
-                    "hint: run `drover resource check %s` later".formatted(trial.resource())));
+        .ifPresent(trial ->
+            lines.add("hint: run `drover resource check %s` later".formatted(trial.resource())));
     return lines;
   }
 
@@ -129,11 +127,10 @@ public record ChangedChecks(
     return reject(
             describeFailures(),
             "correct the check, or use `--force` instead of `%s` to accept that".formatted(option))
-        .or(
-            () ->
-                reject(
-                    describeUntried(),
-                    "remove that cause, or omit `%s` to accept that".formatted(option)));
+        .or(() ->
+            reject(
+                describeUntried(),
+                "remove that cause, or omit `%s` to accept that".formatted(option)));
   }
 
   private static Optional<CommandResponse> reject(List<String> causes, String hint) {
@@ -159,13 +156,12 @@ public record ChangedChecks(
 
   private List<String> describeFailures() {
     return withResult(CheckTrial.Result.FAILED)
-        .map(
-            trial ->
-                "%s fails now: %s%s"
-                    .formatted(
-                        trial.subject(),
-                        trial.reason(),
-                        trial.detail().isEmpty() ? "" : " (" + trial.detail() + ")"))
+        .map(trial ->
+            "%s fails now: %s%s"
+                .formatted(
+                    trial.subject(),
+                    trial.reason(),
+                    trial.detail().isEmpty() ? "" : " (" + trial.detail() + ")"))
         .toList();
   }
 

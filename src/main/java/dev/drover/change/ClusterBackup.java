@@ -157,13 +157,12 @@ public record ClusterBackup(
             .map(item -> item.displayText().toString())
             .toList();
     Map<String, String> rules = new TreeMap<>();
-    files.forEach(
-        (path, text) -> {
-          if ((path.startsWith(RULES) && path.endsWith(".drl"))
-              || path.equals(RULES + PolicyManifest.FILE_NAME)) {
-            rules.put(path.substring(RULES.length()), text);
-          }
-        });
+    files.forEach((path, text) -> {
+      if ((path.startsWith(RULES) && path.endsWith(".drl"))
+          || path.equals(RULES + PolicyManifest.FILE_NAME)) {
+        rules.put(path.substring(RULES.length()), text);
+      }
+    });
     return new ClusterBackup(
         configuration, overrides, StoredRules.ofFiles(rules).entries(), tickets);
   }

@@ -355,11 +355,8 @@ public final class ClusterStore implements ConfigurationStore {
   @Override
   public List<ConfigurationOverride> findEffective(List<ConfigurationOverride> changes) {
     return changes.stream()
-        .filter(
-            each ->
-                each.value() == null
-                    ? !removals(List.of(each)).isEmpty()
-                    : !overrides().contains(each))
+        .filter(each ->
+            each.value() == null ? !removals(List.of(each)).isEmpty() : !overrides().contains(each))
         .toList();
   }
 
@@ -369,9 +366,8 @@ public final class ClusterStore implements ConfigurationStore {
 
   private List<ConfigurationOverride> removals(List<ConfigurationOverride> changes) {
     return shown.overrides().stream()
-        .filter(
-            present ->
-                changes.stream().anyMatch(each -> each.value() == null && covers(each, present)))
+        .filter(present ->
+            changes.stream().anyMatch(each -> each.value() == null && covers(each, present)))
         .map(ConfigurationOverride::removal)
         .toList();
   }

@@ -93,12 +93,11 @@ public final class ClusterWait {
     try {
       // The primitives of a bundle have other names, but inherit its target role.
       return primitives(readStatus()).stream()
-          .filter(
-              resource ->
-                  "stopped".equals(YamlNodes.getText(resource, "targetRole"))
-                      || names.contains(
-                          InstanceName.primitiveOf(
-                              String.valueOf(YamlNodes.getText(resource, "name")))))
+          .filter(resource ->
+              "stopped".equals(YamlNodes.getText(resource, "targetRole"))
+                  || names.contains(
+                      InstanceName.primitiveOf(
+                          String.valueOf(YamlNodes.getText(resource, "name")))))
           .noneMatch(
               resource -> YamlNodes.get(resource, "activeOn") != null || hasOperation(resource));
     } catch (IOException leaderChanges) {

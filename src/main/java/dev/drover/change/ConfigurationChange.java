@@ -216,18 +216,17 @@ public final class ConfigurationChange {
 
   /** Replaces the whole text. Starts again if the configuration changes concurrently. */
   public Result replace(Replacement replacement) throws IOException, InputException {
-    return repeat(
-        before -> {
-          List<String> notes = new ArrayList<>();
-          ConfigurationText after = replacement.of(before, notes);
-          ClusterDocument document = after.toDocument();
-          notes.forEach(document::addNote);
-          List<ConfigurationOverride> removals =
-              store instanceof ClusterStore cluster && !after.equals(before)
-                  ? cluster.compareStops(after, List.of()).removalsOfOpposites()
-                  : List.of();
-          return new EditedText(after, document, true, removals, Origin.FILE);
-        });
+    return repeat(before -> {
+      List<String> notes = new ArrayList<>();
+      ConfigurationText after = replacement.of(before, notes);
+      ClusterDocument document = after.toDocument();
+      notes.forEach(document::addNote);
+      List<ConfigurationOverride> removals =
+          store instanceof ClusterStore cluster && !after.equals(before)
+              ? cluster.compareStops(after, List.of()).removalsOfOpposites()
+              : List.of();
+      return new EditedText(after, document, true, removals, Origin.FILE);
+    });
   }
 
   private interface Attempt {

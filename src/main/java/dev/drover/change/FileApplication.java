@@ -66,11 +66,9 @@ public record FileApplication(
     after.nodes().stream()
         .map(node -> node.name())
         .filter(store::wasRemoved)
-        .forEach(
-            node ->
-                notes.add(
-                    "warning: the cluster ignores `%s`, which was removed from it"
-                        .formatted(node)));
+        .forEach(node ->
+            notes.add(
+                "warning: the cluster ignores `%s`, which was removed from it".formatted(node)));
     List<Difference> differences = ShownConfiguration.differences(before, after, store::request);
     OperatorStops stops = store.compareStops(text, List.of());
     List<ConfigurationOverride> removals = stops.removalsOfOpposites();

@@ -50,11 +50,10 @@ final class KeptStops {
   /** Whether one of some stops has the subject of another one, and forbids at least as much. */
   static boolean covers(List<ConfigurationOverride> stops, ConfigurationOverride other) {
     return StopOption.of(other).stream()
-        .anyMatch(
-            option ->
-                stops.stream()
-                    .filter(other::hasSameSubject)
-                    .anyMatch(stop -> option.covers(stop.value(), other.value())));
+        .anyMatch(option ->
+            stops.stream()
+                .filter(other::hasSameSubject)
+                .anyMatch(stop -> option.covers(stop.value(), other.value())));
   }
 
   /** Includes targets that the backup lacks, because a later file may bring them back. */

@@ -129,10 +129,9 @@ public record LocationChange(LocationRequest request) {
   private boolean isInEffect(List<ConfigurationOverride> overrides, Configuration configuration) {
     List<ConfigurationOverride> locations =
         overrides.stream()
-            .filter(
-                each ->
-                    each.kind() == ConfigurationOverride.Kind.LOCATION
-                        && each.target().equals(request.resource()))
+            .filter(each ->
+                each.kind() == ConfigurationOverride.Kind.LOCATION
+                    && each.target().equals(request.resource()))
             .toList();
     String node = request.node();
     if (request.score() != null) {

@@ -62,12 +62,11 @@ public record NodeModeChange(NodeMode nodeMode, boolean isOn, List<String> nodes
     }
     if (!isOn
         && configuration.nodes().stream()
-            .anyMatch(
-                node ->
-                    selected.contains(node.name())
-                        && ValueParser.isTrue(
-                            SettingSet.combine(node.attributes())
-                                .getOrDefault(nodeMode.attribute(), "false")))) {
+            .anyMatch(node ->
+                selected.contains(node.name())
+                    && ValueParser.isTrue(
+                        SettingSet.combine(node.attributes())
+                            .getOrDefault(nodeMode.attribute(), "false")))) {
       return new ConfigurationChange(store, mode).run(this);
     }
     List<ConfigurationOverride> changes = findMissing(store, selected);
@@ -101,9 +100,8 @@ public record NodeModeChange(NodeMode nodeMode, boolean isOn, List<String> nodes
     return selected.stream()
         .distinct()
         .map(node -> nodeMode.toOverride(node, isOn))
-        .filter(
-            each ->
-                isOn ? !present.contains(each) : present.stream().anyMatch(each::hasSameSubject))
+        .filter(each ->
+            isOn ? !present.contains(each) : present.stream().anyMatch(each::hasSameSubject))
         .toList();
   }
 

@@ -140,16 +140,15 @@ final class OperatorStops {
     return InheritedStops.findRenamed(leaf, before, next)
         .filter(added -> !option.covers(valueFor(added, option, next), stop.value()))
         .findFirst()
-        .map(
-            added ->
-                "%s, and the new resource %s may be %s under another name%nhint: give %2$s the option `%s: %s`, or first run `drover resource delete %s`"
-                    .formatted(
-                        StopOption.describe(stop),
-                        added.id(),
-                        leaf.id(),
-                        stop.name(),
-                        stop.value(),
-                        ShellCommand.quote(leaf.id())));
+        .map(added ->
+            "%s, and the new resource %s may be %s under another name%nhint: give %2$s the option `%s: %s`, or first run `drover resource delete %s`"
+                .formatted(
+                    StopOption.describe(stop),
+                    added.id(),
+                    leaf.id(),
+                    stop.name(),
+                    stop.value(),
+                    ShellCommand.quote(leaf.id())));
   }
 
   /** Whether an omitted resource would still be stopped if a later file brought it back. */

@@ -107,9 +107,8 @@ final class ParameterProblemFinder {
           .map(set -> set.values().getOrDefault(parameter.name(), "").strip())
           .filter(value -> !value.isEmpty() && !Secrets.isSecretName(parameter.name()))
           .flatMap(value -> findUnmetExpectation(parameter, value, agent).stream())
-          .forEach(
-              expected ->
-                  invalid.add(new InvalidParameter(resource.id(), parameter.name(), expected)));
+          .forEach(expected ->
+              invalid.add(new InvalidParameter(resource.id(), parameter.name(), expected)));
     }
     return invalid;
   }

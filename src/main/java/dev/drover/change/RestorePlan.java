@@ -176,16 +176,14 @@ public record RestorePlan(
     overrides.forEach(override -> lines.add("  " + override.describe()));
     Overrides.change(lastingStops(present), keptStops, 0).stream()
         .filter(stop -> !KeptStops.covers(backup.overrides(), stop))
-        .forEach(
-            stop ->
-                lines.add(
-                    "%s, which only `%s` ends."
-                        .formatted(StopOption.describe(stop), StopCommands.toEnd(stop))));
-    records.forEach(
-        record ->
+        .forEach(stop ->
             lines.add(
-                "Eligibility:\n  no node is eligible for the promotion of %s, until its primary renews the record, or all its servers have compared their data"
-                    .formatted(record.primitive())));
+                "%s, which only `%s` ends."
+                    .formatted(StopOption.describe(stop), StopCommands.toEnd(stop))));
+    records.forEach(record ->
+        lines.add(
+            "Eligibility:\n  no node is eligible for the promotion of %s, until its primary renews the record, or all its servers have compared their data"
+                .formatted(record.primitive())));
     if (hasNewRules) {
       int files = new StoredRules(backup.rules()).withoutStamp().entries().size();
       lines.add(

@@ -79,11 +79,10 @@ public record ShownConfiguration(
    */
   public List<ConfigurationOverride> stops() {
     return overrides.stream()
-        .flatMap(
-            each ->
-                StopOption.of(each)
-                    .map(option -> each.value() == null ? option.toStop(each.target()) : each)
-                    .stream())
+        .flatMap(each ->
+            StopOption.of(each)
+                .map(option -> each.value() == null ? option.toStop(each.target()) : each)
+                .stream())
         .filter(StopOption::isStop)
         .toList();
   }

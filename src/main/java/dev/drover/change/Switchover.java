@@ -57,10 +57,8 @@ public final class Switchover {
     CommandResponse response = store.request(request);
     SwitchoverReport report =
         JsonResponse.read(FailedCommandException.requireSuccess(response), SwitchoverReport.class)
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "the leader's response cannot be read\nhint: see `drover status`"));
+            .orElseThrow(() ->
+                new IOException("the leader's response cannot be read\nhint: see `drover status`"));
     return new Switchover(store, request, configuration, report);
   }
 

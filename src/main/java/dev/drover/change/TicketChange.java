@@ -40,10 +40,9 @@ public final class TicketChange {
     this.dependents =
         TicketFacts.of(configuration, new ConstraintNameResolver(configuration)).stream()
             .filter(need -> need.ticket().equals(request.ticket()))
-            .map(
-                need ->
-                    new Dependent(
-                        namesWithin(configuration, need.resource()), need.role() == Role.PROMOTED))
+            .map(need ->
+                new Dependent(
+                    namesWithin(configuration, need.resource()), need.role() == Role.PROMOTED))
             .toList();
   }
 

@@ -49,22 +49,20 @@ final class JsonEnvelope {
     var err = new Diagnostics.ErrorRecorder(command.getErr());
     command.setErr(err).setOut(new PrintWriter(new Output(out), true));
     CommandLine.IExecutionStrategy strategy = command.getExecutionStrategy();
-    command.setExecutionStrategy(
-        parsed -> {
-          List<CommandLine> path = parsed.asCommandLineList();
-          isWrapped = path.get(path.size() - 1).getMixins().containsKey(MIXIN);
-          return strategy.execute(parsed);
-        });
+    command.setExecutionStrategy(parsed -> {
+      List<CommandLine> path = parsed.asCommandLineList();
+      isWrapped = path.get(path.size() - 1).getMixins().containsKey(MIXIN);
+      return strategy.execute(parsed);
+    });
     int exitCode = command.execute(args);
     if (isWrapped || (exitCode != 0 && !hasOwnOutput)) {
       out.print(
-          JsonObjectWriter.toJsonLine(
-              json -> {
-                json.writeNumber("format", 1);
-                json.writeNumber("exitCode", exitCode);
-                json.writeTextList("output", text.toString().lines().toList());
-                json.writeTextList("errors", err.errors());
-              }));
+          JsonObjectWriter.toJsonLine(json -> {
+            json.writeNumber("format", 1);
+            json.writeNumber("exitCode", exitCode);
+            json.writeTextList("output", text.toString().lines().toList());
+            json.writeTextList("errors", err.errors());
+          }));
     }
     return exitCode;
   }

@@ -135,11 +135,10 @@ final class ActionStarter {
   /** Records that a guest node was fenced by stopping its container. */
   void recordGuestFencing(ActiveTransition transition, String guest, Instant now) {
     sessions.guestFenced(guest, now);
-    current.edit(
-        status -> {
-          status.node(guest, true).clear();
-          NotificationRecorder.recordFencing(status, transition.notifications, guest);
-        });
+    current.edit(status -> {
+      status.node(guest, true).clear();
+      NotificationRecorder.recordFencing(status, transition.notifications, guest);
+    });
   }
 
   private void startOperation(ActiveTransition transition, Action action, Instant now) {

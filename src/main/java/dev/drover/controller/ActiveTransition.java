@@ -110,11 +110,10 @@ final class ActiveTransition {
               .filter(NotificationRound::hasBegun)
               .toList();
       owed.createDueActions(begunRounds, unfinished)
-          .forEach(
-              (action, call) -> {
-                actions.add(action);
-                agentCalls.put(action.id(), call);
-              });
+          .forEach((action, call) -> {
+            actions.add(action);
+            agentCalls.put(action.id(), call);
+          });
     }
     actions.addAll(
         PacemakerActionOrder.of(
@@ -136,11 +135,10 @@ final class ActiveTransition {
     if (!held.isEmpty() || !runningProbes.heldActions().isEmpty()) {
       unfinished.forEach(operation -> awaitedResources.add(operation.instance().resource()));
     }
-    begunRounds.forEach(
-        round -> {
-          round.participants().forEach(instance -> awaitedResources.add(instance.resource()));
-          round.targets().forEach(instance -> awaitedResources.add(instance.resource()));
-        });
+    begunRounds.forEach(round -> {
+      round.participants().forEach(instance -> awaitedResources.add(instance.resource()));
+      round.targets().forEach(instance -> awaitedResources.add(instance.resource()));
+    });
     limits = new ConcurrencyLimits(executionPolicy());
     uncleanNodes = Set.copyOf(decision.decision().assessment().uncleanNodes());
   }
@@ -193,16 +191,12 @@ final class ActiveTransition {
     String joining = recorder.names().agentName(Objects.requireNonNull(action.resource()));
     return decision.configuredColocations().stream()
         .filter(pair -> pair.score().isMinusInfinity())
-        .filter(
-            pair ->
-                arrival.node().equals(action.node())
-                    || !pair.nodeAttribute().equals(Colocation.NODE))
-        .anyMatch(
-            pair ->
-                (contains(pair.dependent(), joining)
-                        && contains(pair.primary(), arrival.resource()))
-                    || (contains(pair.primary(), joining)
-                        && contains(pair.dependent(), arrival.resource())));
+        .filter(pair ->
+            arrival.node().equals(action.node()) || !pair.nodeAttribute().equals(Colocation.NODE))
+        .anyMatch(pair ->
+            (contains(pair.dependent(), joining) && contains(pair.primary(), arrival.resource()))
+                || (contains(pair.primary(), joining)
+                    && contains(pair.dependent(), arrival.resource())));
   }
 
   private boolean contains(String whole, String agentName) {
@@ -295,10 +289,9 @@ final class ActiveTransition {
     return decision.decision().assessment().nodes().stream()
         .filter(node -> resource.equals(node.container()))
         .map(NodeAssessment::name)
-        .filter(
-            guest ->
-                decision.decision().transition().executedActions().stream()
-                    .anyMatch(action -> action.task() == Task.FENCE && guest.equals(action.node())))
+        .filter(guest ->
+            decision.decision().transition().executedActions().stream()
+                .anyMatch(action -> action.task() == Task.FENCE && guest.equals(action.node())))
         .toList();
   }
 

@@ -98,9 +98,8 @@ public final class ClaimEnforcer {
 
   /** Updates the claims of a node that has reported, perhaps for the first time. */
   void nodeReported(NodeReport report, boolean isFirst, Instant now) {
-    current.edit(
-        status ->
-            ClaimRecorder.nodeReported(status.node(report.node()), report, isFirst, limits, now));
+    current.edit(status ->
+        ClaimRecorder.nodeReported(status.node(report.node()), report, isFirst, limits, now));
     if (isFirst && LostChanges.hasAny(current.state())) {
       recordLostResources(report, now);
     }
@@ -113,13 +112,12 @@ public final class ClaimEnforcer {
         Objects.requireNonNull(NodeStateUpdates.findNode(current.state(), report.node()));
     for (Claim claim : started) {
       if (!limits.isConfigured(claim.primitive())) {
-        current.edit(
-            status -> {
-              NodeDraft node = status.node(report.node());
-              recordUnknown(node, before, claim, started, now);
-              // Any configured resource may be the same service under its former name.
-              node.set(NodeFlag.CONFIGURED_AT_REMOVAL, NameList.NONE);
-            });
+        current.edit(status -> {
+          NodeDraft node = status.node(report.node());
+          recordUnknown(node, before, claim, started, now);
+          // Any configured resource may be the same service under its former name.
+          node.set(NodeFlag.CONFIGURED_AT_REMOVAL, NameList.NONE);
+        });
         current.addEvent(
             EventLine.problem(
                 "%s on %s: counts as removed, because its configuration was lost"
@@ -189,12 +187,11 @@ public final class ClaimEnforcer {
     return machine != null
         && current.state().status().nodes().stream()
             .filter(NodeState::wasLost)
-            .anyMatch(
-                node -> {
-                  Claim claim = node.findClaim(machine);
-                  return claim != null
-                      && !SafetyGate.isWaived(node, claim, decision.assessment(), limits, now);
-                });
+            .anyMatch(node -> {
+              Claim claim = node.findClaim(machine);
+              return claim != null
+                  && !SafetyGate.isWaived(node, claim, decision.assessment(), limits, now);
+            });
   }
 
   /** Updates the claim of an operation whose result is in the history. */
@@ -353,14 +350,13 @@ public final class ClaimEnforcer {
     Set<Instance> handled = new HashSet<>();
     names
         .activeInstances()
-        .forEach(
-            (instance, id) -> {
-              Claim claim = claims.get(instance);
-              Role role = Objects.requireNonNull(names.assessment(id)).roles().get(instance.node());
-              if (!isObstacle || claim == null || !claim.isPromoted() || role == Role.PROMOTED) {
-                handled.add(instance);
-              }
-            });
+        .forEach((instance, id) -> {
+          Claim claim = claims.get(instance);
+          Role role = Objects.requireNonNull(names.assessment(id)).roles().get(instance.node());
+          if (!isObstacle || claim == null || !claim.isPromoted() || role == Role.PROMOTED) {
+            handled.add(instance);
+          }
+        });
     operationTracker.assignments().forEach(each -> handled.add(each.operation().instance()));
     for (Action action : decision.transition().executedActions()) {
       // A stop or probe that follows a refused start would never release its claim.
@@ -370,22 +366,21 @@ public final class ClaimEnforcer {
       }
     }
     ClusterState before = current.state();
-    claims.forEach(
-        (instance, claim) -> {
-          NodeState node = NodeStateUpdates.findNode(before, instance.node());
-          if (node != null
-              && !handled.contains(instance)
-              && !handled.contains(new Instance(claim.primitive(), instance.node()))
-              && !operationTracker.isActivating(instance)
-              && isForgotten(node, claim, decision, now)) {
-            restoreTimes.put(instance, now);
-            current.edit(status -> writeHistory(status.node(node.name()), node, claim, now));
-            current.addEvent(
-                EventLine.problem(
-                    "%s on %s: counts as active again (%s)"
-                        .formatted(claim.resource(), node.name(), origin(claim))));
-          }
-        });
+    claims.forEach((instance, claim) -> {
+      NodeState node = NodeStateUpdates.findNode(before, instance.node());
+      if (node != null
+          && !handled.contains(instance)
+          && !handled.contains(new Instance(claim.primitive(), instance.node()))
+          && !operationTracker.isActivating(instance)
+          && isForgotten(node, claim, decision, now)) {
+        restoreTimes.put(instance, now);
+        current.edit(status -> writeHistory(status.node(node.name()), node, claim, now));
+        current.addEvent(
+            EventLine.problem(
+                "%s on %s: counts as active again (%s)"
+                    .formatted(claim.resource(), node.name(), origin(claim))));
+      }
+    });
     return current.state() != before;
   }
 
@@ -452,29 +447,25 @@ public final class ClaimEnforcer {
   void reportRefusals() {
     for (NodeState node : current.state().status().nodes()) {
       Map<String, Refusal> onNode = new TreeMap<>();
-      refusals.forEach(
-          (instance, refusal) -> {
-            if (instance.node().equals(node.name())) {
-              onNode.put(refusal.resource(), refusal);
-            }
-          });
+      refusals.forEach((instance, refusal) -> {
+        if (instance.node().equals(node.name())) {
+          onNode.put(refusal.resource(), refusal);
+        }
+      });
       List<Refusal> earlier = Refusal.of(node);
       List<Refusal> present = List.copyOf(onNode.values());
       if (present.equals(earlier)) {
         continue;
       }
       List<Refusal> added = present.stream().filter(each -> !earlier.contains(each)).toList();
-      added.forEach(
-          refusal ->
-              current.addEvent(
-                  EventLine.operationRefused(
-                      node.name(), refusal, current.state().configuration())));
-      current.edit(
-          status -> {
-            NodeDraft draft = status.node(node.name());
-            draft.set(NodeFlag.REFUSALS, present.isEmpty() ? null : present);
-            draft.set(NodeFlag.REFUSAL_COUNT, node.get(NodeFlag.REFUSAL_COUNT, 0) + added.size());
-          });
+      added.forEach(refusal ->
+          current.addEvent(
+              EventLine.operationRefused(node.name(), refusal, current.state().configuration())));
+      current.edit(status -> {
+        NodeDraft draft = status.node(node.name());
+        draft.set(NodeFlag.REFUSALS, present.isEmpty() ? null : present);
+        draft.set(NodeFlag.REFUSAL_COUNT, node.get(NodeFlag.REFUSAL_COUNT, 0) + added.size());
+      });
     }
   }
 

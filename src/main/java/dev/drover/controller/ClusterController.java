@@ -469,10 +469,8 @@ public final class ClusterController implements ControlledCluster {
       operationTracker.endRetryPauses();
     }
     ClusterState before = state();
-    current.edit(
-        status ->
-            NodeStateUpdates.markOnline(
-                status, recorded, report, isNewStart, claims::isRemoved, now));
+    current.edit(status ->
+        NodeStateUpdates.markOnline(status, recorded, report, isNewStart, claims::isRemoved, now));
     claims.nodeReported(report, recorded == null || LostChanges.awaitsFirstReport(recorded), now);
     if (isNewStart) {
       handovers.daemonStarted(report.node(), now);
@@ -715,19 +713,18 @@ public final class ClusterController implements ControlledCluster {
     OperationResult result = defaultMonitors.judge(operation, reported);
     listener.operationFinished(assignment, result);
     current.addEvent(EventLine.operationFinished(operation, result, assignment.token()));
-    current.edit(
-        status -> {
-          // A superseded operation has no result of its own; the one that supersedes it has one.
-          if (result.status() != OperationResult.CANCELLED) {
-            MigrationTargets.recordResult(status, operation, result, now);
-            claims.operationEnded(status, operation, result, now);
-          } else if (result.equals(OperationReport.INTERRUPTED)) {
-            NodeStateUpdates.recordInterruption(
-                status.node(operation.node(), operation.remoteNode()), operation.entry(), now);
-            planning.requestPlan();
-          }
-          NotificationRecorder.recordResult(status, operation, assignment.call(), result);
-        });
+    current.edit(status -> {
+      // A superseded operation has no result of its own; the one that supersedes it has one.
+      if (result.status() != OperationResult.CANCELLED) {
+        MigrationTargets.recordResult(status, operation, result, now);
+        claims.operationEnded(status, operation, result, now);
+      } else if (result.equals(OperationReport.INTERRUPTED)) {
+        NodeStateUpdates.recordInterruption(
+            status.node(operation.node(), operation.remoteNode()), operation.entry(), now);
+        planning.requestPlan();
+      }
+      NotificationRecorder.recordResult(status, operation, assignment.call(), result);
+    });
     handovers.operationEnded(operation, result, now);
     if (operation.isExpectedResult(result)) {
       memoryRecorder.recordSuccess(operation, now);

@@ -102,11 +102,10 @@ final class ConnectionAgent {
 
   private boolean isFollowedByStop(OperationAssignment start) {
     return operationTracker.assignmentsOfLeader().stream()
-        .anyMatch(
-            other ->
-                other.number() > start.number()
-                    && other.operation().entry().task() == Task.STOP
-                    && other.operation().instance().equals(start.operation().instance()));
+        .anyMatch(other ->
+            other.number() > start.number()
+                && other.operation().entry().task() == Task.STOP
+                && other.operation().instance().equals(start.operation().instance()));
   }
 
   private boolean isBeingProbed(String node) {
@@ -142,9 +141,8 @@ final class ConnectionAgent {
       boolean isLeaving = node.attributes().containsKey("shutdown");
       Optional<String> newHost =
           Optional.ofNullable(RemoteNodes.of(current.state().configuration()).machines().get(name))
-              .flatMap(
-                  machine ->
-                      new ResourceRecords(current.state(), machine).arrivalFrom(operation.node()))
+              .flatMap(machine ->
+                  new ResourceRecords(current.state(), machine).arrivalFrom(operation.node()))
               .filter(host -> !isLeaving);
       if (newHost.isEmpty() && isOutdated && !node.activeResources().isEmpty()) {
         // A probe for which the stop has waited may have found these services.
@@ -157,11 +155,8 @@ final class ConnectionAgent {
             status -> new ResourceRecords(current.state(), name).recordStart(status, host, now));
         return;
       }
-      current.edit(
-          status ->
-              status
-                  .node(name)
-                  .setSession(isLeaving ? SessionState.SHUT_DOWN : SessionState.READY));
+      current.edit(status ->
+          status.node(name).setSession(isLeaving ? SessionState.SHUT_DOWN : SessionState.READY));
     }
   }
 

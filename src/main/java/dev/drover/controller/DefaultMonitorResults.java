@@ -116,11 +116,10 @@ final class DefaultMonitorResults {
     FileDefaults defaults = configuration.fileDefaults();
     return defaults != null
         && memory().lastStarts().stream()
-            .anyMatch(
-                start ->
-                    start.resource().equals(operation.entry().resource())
-                        && start.node().equals(operation.node())
-                        && start.time() >= defaults.since());
+            .anyMatch(start ->
+                start.resource().equals(operation.entry().resource())
+                    && start.node().equals(operation.node())
+                    && start.time() >= defaults.since());
   }
 
   private ClusterMemory memory() {

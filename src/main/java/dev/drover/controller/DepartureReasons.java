@@ -110,11 +110,10 @@ final class DepartureReasons {
   /** Returns the noted locations with their reasons, by name. */
   Map<String, Location> explain() {
     Map<String, Location> explained = new TreeMap<>();
-    unexplained.forEach(
-        (name, location) ->
-            findReason(name, location)
-                .filter(reason -> !reason.equals(location.reason()))
-                .ifPresent(reason -> explained.put(name, location.withReason(reason))));
+    unexplained.forEach((name, location) ->
+        findReason(name, location)
+            .filter(reason -> !reason.equals(location.reason()))
+            .ifPresent(reason -> explained.put(name, location.withReason(reason))));
     return explained;
   }
 

@@ -35,12 +35,11 @@ final class DestinationUpdate {
   static ClusterMemory afterArrival(ClusterMemory memory, String resource, String node, Role role) {
     List<Destination> remaining = new ArrayList<>(memory.plannedDestinations());
     boolean isReached =
-        remaining.removeIf(
-            each ->
-                each.node().equals(node)
-                    && each.isPromotion() == (role == Role.PROMOTED)
-                    && (each.primitive().equals(resource)
-                        || InstanceName.primitiveOf(each.primitive()).equals(resource)));
+        remaining.removeIf(each ->
+            each.node().equals(node)
+                && each.isPromotion() == (role == Role.PROMOTED)
+                && (each.primitive().equals(resource)
+                    || InstanceName.primitiveOf(each.primitive()).equals(resource)));
     return isReached ? memory.withDestinations(remaining) : memory;
   }
 }

@@ -141,12 +141,11 @@ final class ForeignStartRecorder {
     return current.state().status().nodes().stream()
         .filter(node -> !node.name().equals(probe.node()) && !node.isUnmanaged(primitive))
         .filter(node -> node.findClaim(probe.entry().resource()) != null)
-        .filter(
-            node ->
-                node.findHistory(name)
-                    .filter(history -> history.mayBeActive() && !history.isForeignCopy())
-                    .filter(history -> isNoticed || isConfirmed(node, history))
-                    .isPresent())
+        .filter(node ->
+            node.findHistory(name)
+                .filter(history -> history.mayBeActive() && !history.isForeignCopy())
+                .filter(history -> isNoticed || isConfirmed(node, history))
+                .isPresent())
         .map(NodeState::name)
         .findFirst()
         .orElse(null);
@@ -182,10 +181,8 @@ final class ForeignStartRecorder {
   private void note(String node, String name, String attribute, String value) {
     findHistory(current.state(), node, name)
         .filter(history -> !history.attributes().getOrDefault(attribute, "").equals(value))
-        .ifPresent(
-            history ->
-                current.edit(
-                    status -> status.node(node).setHistoryAttribute(name, attribute, value)));
+        .ifPresent(history ->
+            current.edit(status -> status.node(node).setHistoryAttribute(name, attribute, value)));
   }
 
   /** Copies the notes to a history that was written anew after an interrupted operation. */

@@ -45,10 +45,9 @@ final class IsolatedSigners {
 
   private static Stream<Claim> findOwnClaims(ClusterState state, NodeState node) {
     return SignerConfig.in(state.configuration()).stream()
-        .flatMap(
-            signer ->
-                node.claims(signer.resource()::equals).stream()
-                    .filter(claim -> signer.role() != Role.PROMOTED || claim.isPromoted()));
+        .flatMap(signer ->
+            node.claims(signer.resource()::equals).stream()
+                .filter(claim -> signer.role() != Role.PROMOTED || claim.isPromoted()));
   }
 
   /** Records that a node which has just been marked as down has left with these claims. */

@@ -118,23 +118,21 @@ final class MemoryRecorder {
             .collect(Collectors.toSet());
     return report.history().stream()
         .filter(history -> failed.contains(history.primitive()))
-        .flatMap(
-            history ->
-                history.operations().stream()
-                    .filter(OperationRecord::hasFailed)
-                    .map(operation -> Map.entry(history.resource(), operation)))
+        .flatMap(history ->
+            history.operations().stream()
+                .filter(OperationRecord::hasFailed)
+                .map(operation -> Map.entry(history.resource(), operation)))
         .max(
             Map.Entry.comparingByValue(
                 Comparator.comparing((OperationRecord each) -> each.operation() == Task.STOP)
                     .thenComparingInt(OperationRecord::callId)))
-        .map(
-            last ->
-                "%s (%s of %s: %s)"
-                    .formatted(
-                        reason,
-                        last.getValue().operation(),
-                        last.getKey(),
-                        last.getValue().describeError()))
+        .map(last ->
+            "%s (%s of %s: %s)"
+                .formatted(
+                    reason,
+                    last.getValue().operation(),
+                    last.getKey(),
+                    last.getValue().describeError()))
         .orElse(reason);
   }
 

@@ -102,11 +102,8 @@ public final class MoveCauseFinder {
         && decision.decision().assessment().resources().stream()
             .filter(
                 root -> root.primitives().anyMatch(each -> each.displayName().equals(primitive)))
-            .map(
-                root ->
-                    location.departure() != null
-                        ? location.departure()
-                        : find(root, location, true))
+            .map(root ->
+                location.departure() != null ? location.departure() : find(root, location, true))
             .anyMatch(MoveCause.OPERATOR::equals);
   }
 
@@ -128,11 +125,10 @@ public final class MoveCauseFinder {
     Map<String, String> outermost = new HashMap<>();
     for (ResourceAssessment root : decision.decision().assessment().resources()) {
       root.selfAndDescendants()
-          .forEach(
-              each -> {
-                outermost.put(each.id(), root.id());
-                outermost.put(each.baseName(), root.id());
-              });
+          .forEach(each -> {
+            outermost.put(each.id(), root.id());
+            outermost.put(each.baseName(), root.id());
+          });
     }
     Map<String, List<String>> colocated = new HashMap<>();
     for (Colocation colocation : decision.configuredColocations()) {

@@ -100,10 +100,9 @@ final class NodeStateUpdates {
 
   private static Set<String> findResumedHistories(NodeState recorded, NodeReport report) {
     return recorded.history().stream()
-        .filter(
-            history ->
-                history.operations().stream()
-                    .anyMatch(operation -> isResumed(history, operation, report)))
+        .filter(history ->
+            history.operations().stream()
+                .anyMatch(operation -> isResumed(history, operation, report)))
         .map(ResourceHistory::resource)
         .collect(Collectors.toSet());
   }
@@ -209,13 +208,10 @@ final class NodeStateUpdates {
         Objects.requireNonNull(findNode(after, name)).history().stream()
             .filter(history -> !history.attributes().containsKey(ResourceHistory.PROBE_AGAIN))
             .map(ResourceHistory::resource)
-            .filter(
-                resource ->
-                    old.findHistory(resource)
-                        .map(
-                            history ->
-                                history.attributes().containsKey(ResourceHistory.PROBE_AGAIN))
-                        .orElse(old.has(NodeFlag.PROBES_REQUESTED)))
+            .filter(resource ->
+                old.findHistory(resource)
+                    .map(history -> history.attributes().containsKey(ResourceHistory.PROBE_AGAIN))
+                    .orElse(old.has(NodeFlag.PROBES_REQUESTED)))
             .toList();
     replaced.forEach(resource -> status.node(name).requestProbe(resource));
     return replaced.isEmpty() ? after : status.toState();

@@ -134,10 +134,9 @@ final class OperationTracker {
   /** Returns the operations that resource agents are running. */
   List<ConcurrencyLimits.RunningOperation> runningOperations() {
     return plannedOperations()
-        .map(
-            plannedOperation ->
-                new ConcurrencyLimits.RunningOperation(
-                    plannedOperation.entry().task(), plannedOperation.node()))
+        .map(plannedOperation ->
+            new ConcurrencyLimits.RunningOperation(
+                plannedOperation.entry().task(), plannedOperation.node()))
         .toList();
   }
 
@@ -157,11 +156,10 @@ final class OperationTracker {
   List<Instance> runningProbes(Set<Instance> unchecked) {
     return assignments().stream()
         .filter(assignment -> assignment.operation().entry().task() == Task.MONITOR)
-        .filter(
-            assignment ->
-                assignment.operation().entry().intervalMs() == 0
-                    || (assignment.call().delayMs() == 0
-                        && unchecked.contains(assignment.operation().instance())))
+        .filter(assignment ->
+            assignment.operation().entry().intervalMs() == 0
+                || (assignment.call().delayMs() == 0
+                    && unchecked.contains(assignment.operation().instance())))
         .map(assignment -> assignment.operation().instance())
         .toList();
   }
@@ -176,11 +174,10 @@ final class OperationTracker {
     return !pending.isEmpty()
         && pending.values().stream()
             .map(entry -> entry.assignment)
-            .allMatch(
-                assignment ->
-                    assignment != null
-                        && assignment.operation().entry().intervalMs() > 0
-                        && assignment.call().delayMs() > 0);
+            .allMatch(assignment ->
+                assignment != null
+                    && assignment.operation().entry().intervalMs() > 0
+                    && assignment.call().delayMs() > 0);
   }
 
   /** Whether a running operation may start or promote a service on a node, or move it there. */
@@ -189,10 +186,9 @@ final class OperationTracker {
         .filter(entry -> !entry.isSuperseded)
         .flatMap(entry -> Stream.ofNullable(entry.assignment))
         .map(OperationAssignment::operation)
-        .anyMatch(
-            operation ->
-                operation.entry().resource().equals(instance.resource())
-                    && instance.node().equals(ClaimRecorder.activatedNode(operation)));
+        .anyMatch(operation ->
+            operation.entry().resource().equals(instance.resource())
+                && instance.node().equals(ClaimRecorder.activatedNode(operation)));
   }
 
   /** Whether any operation of a node is running. */
@@ -203,11 +199,10 @@ final class OperationTracker {
   /** Whether an operation with the task, resource and node of an action is running. */
   boolean isRunning(Action action) {
     return plannedOperations()
-        .anyMatch(
-            plannedOperation ->
-                plannedOperation.node().equals(action.node())
-                    && plannedOperation.entry().task().equals(action.task())
-                    && plannedOperation.entry().resource().equals(action.resource()));
+        .anyMatch(plannedOperation ->
+            plannedOperation.node().equals(action.node())
+                && plannedOperation.entry().task().equals(action.task())
+                && plannedOperation.entry().resource().equals(action.resource()));
   }
 
   private Stream<PlannedOperation> plannedOperations() {
@@ -218,9 +213,8 @@ final class OperationTracker {
   boolean isFencing(String node) {
     return pending.values().stream()
         .map(entry -> entry.fencing)
-        .anyMatch(
-            fencing ->
-                fencing != null && fencing.target().equals(node) && !fencing.action().equals("on"));
+        .anyMatch(fencing ->
+            fencing != null && fencing.target().equals(node) && !fencing.action().equals("on"));
   }
 
   /**

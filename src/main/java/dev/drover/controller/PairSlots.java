@@ -93,10 +93,9 @@ public final class PairSlots {
             slot,
             statedDelay(),
             members.stream()
-                .filter(
-                    member ->
-                        timesOf(member).latest().isEmpty()
-                            && members.stream().noneMatch(this::hasFallback))
+                .filter(member ->
+                    timesOf(member).latest().isEmpty()
+                        && members.stream().noneMatch(this::hasFallback))
                 .toList()));
   }
 

@@ -44,12 +44,11 @@ final class RecordedOperations {
       node.history().stream()
           .flatMap(history -> history.operations().stream())
           .filter(RecordedOperations::isRunning)
-          .forEach(
-              record ->
-                  operations.add(
-                      new UnfinishedOperation(
-                          new Instance(record.resource(), node.name()),
-                          Objects.requireNonNull(record.runningTask()))));
+          .forEach(record ->
+              operations.add(
+                  new UnfinishedOperation(
+                      new Instance(record.resource(), node.name()),
+                      Objects.requireNonNull(record.runningTask()))));
       for (NotificationRound round : state.status().notificationRounds()) {
         round.running().stream()
             .filter(target -> target.node().equals(node.name()))
@@ -122,18 +121,16 @@ final class RecordedOperations {
       }
       history.operations().stream()
           .filter(RecordedOperations::isRunning)
-          .filter(
-              record -> {
-                Instance instance = new Instance(record.resource(), nodeName);
-                // No other result replaces the record of a migration.
-                return record.operation().isMigration()
-                    ? !running.contains(new UnfinishedOperation(instance, record.operation()))
-                    : !busy.contains(instance);
-              })
-          .forEach(
-              record ->
-                  OperationHistoryWriter.revertStart(
-                      status.node(nodeName), history.resource(), record, now));
+          .filter(record -> {
+            Instance instance = new Instance(record.resource(), nodeName);
+            // No other result replaces the record of a migration.
+            return record.operation().isMigration()
+                ? !running.contains(new UnfinishedOperation(instance, record.operation()))
+                : !busy.contains(instance);
+          })
+          .forEach(record ->
+              OperationHistoryWriter.revertStart(
+                  status.node(nodeName), history.resource(), record, now));
     }
     NotificationRecorder.recordNotDelivered(
         status, target -> target.node().equals(nodeName) && !busy.contains(target));

@@ -44,10 +44,8 @@ record ResourceRecords(ClusterState state, String resource) {
         Stream.concat(hosts().stream(), state.status().nodes().stream())
             .flatMap(node -> node.findHistory(resource).stream())
             .findFirst();
-    model.ifPresent(
-        history ->
-            record(
-                status, host, history, Task.START, 0, OperationResult.exited(OcfExitCode.OK), now));
+    model.ifPresent(history ->
+        record(status, host, history, Task.START, 0, OperationResult.exited(OcfExitCode.OK), now));
     return model.isPresent();
   }
 
@@ -59,16 +57,12 @@ record ResourceRecords(ClusterState state, String resource) {
     return Optional.ofNullable(NodeStateUpdates.findNode(state, source))
         .flatMap(node -> node.findHistory(resource))
         .flatMap(ResourceHistory::latestOperation)
-        .filter(
-            latest ->
-                latest.operation() == Task.MIGRATE_TO
-                    && !latest.awaitsResult()
-                    && !latest.hasFailed())
+        .filter(latest ->
+            latest.operation() == Task.MIGRATE_TO && !latest.awaitsResult() && !latest.hasFailed())
         .map(OperationRecord::migrateTarget)
-        .filter(
-            target ->
-                hosts().stream()
-                    .anyMatch(host -> host.name().equals(target) && host.belongsToCluster()));
+        .filter(target ->
+            hosts().stream()
+                .anyMatch(host -> host.name().equals(target) && host.belongsToCluster()));
   }
 
   /** Records the resource as stopped on all its hosts. */
@@ -94,16 +88,9 @@ record ResourceRecords(ClusterState state, String resource) {
       history.operations().stream()
           .filter(operation -> operation.intervalMs() > 0 && !operation.recordsLastFailure())
           .findFirst()
-          .ifPresent(
-              monitor ->
-                  record(
-                      status,
-                      host.name(),
-                      history,
-                      Task.MONITOR,
-                      monitor.intervalMs(),
-                      failure,
-                      now));
+          .ifPresent(monitor ->
+              record(
+                  status, host.name(), history, Task.MONITOR, monitor.intervalMs(), failure, now));
     }
   }
 

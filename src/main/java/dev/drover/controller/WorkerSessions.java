@@ -128,16 +128,15 @@ final class WorkerSessions {
     hasFencedGuest = true;
     operationTracker.removeOperationsOf(guest);
     current.addEvent(EventLine.info(guest + ": down (its machine has stopped)"));
-    current.edit(
-        status -> {
-          NodeDraft draft = status.node(guest);
-          FencingEffects.markDown(draft);
-          draft.setSession(SessionState.ABSENT);
-          draft.set(NodeFlag.FENCED_START_ID, node.get(NodeFlag.DAEMON_START_ID));
-          if (wasInUse) {
-            records(guest).recordStop(status, now);
-          }
-        });
+    current.edit(status -> {
+      NodeDraft draft = status.node(guest);
+      FencingEffects.markDown(draft);
+      draft.setSession(SessionState.ABSENT);
+      draft.set(NodeFlag.FENCED_START_ID, node.get(NodeFlag.DAEMON_START_ID));
+      if (wasInUse) {
+        records(guest).recordStop(status, now);
+      }
+    });
   }
 
   /**
@@ -147,9 +146,8 @@ final class WorkerSessions {
   private void followMachine(String guest, String machine, Instant now) {
     List<NodeState> remaining = records(machine).hosts();
     if (remaining.stream()
-        .anyMatch(
-            host ->
-                !host.wasLost() && !host.findHistory(machine).orElseThrow().hasMigratedAway())) {
+        .anyMatch(host ->
+            !host.wasLost() && !host.findHistory(machine).orElseThrow().hasMigratedAway())) {
       return;
     }
     ResourceRecords earlier = new ResourceRecords(previous, machine);
@@ -168,11 +166,10 @@ final class WorkerSessions {
     } else if (isInUse(guest)) {
       // Without this record, the rules would take the guest's resources for stopped.
       for (NodeState host : unproven) {
-        current.edit(
-            status -> {
-              earlier.recordStart(status, host.name(), now);
-              status.node(host.name()).requestProbe(machine);
-            });
+        current.edit(status -> {
+          earlier.recordStart(status, host.name(), now);
+          status.node(host.name()).requestProbe(machine);
+        });
       }
     }
   }
@@ -189,10 +186,9 @@ final class WorkerSessions {
             .anyMatch(latest -> latest.operation() == Task.MONITOR);
     return nodes.stream()
         .filter(node -> wasFoundMissing && !former.contains(node.name()))
-        .filter(
-            node ->
-                node.findClaim(machine) != null
-                    || (node.belongsToCluster() && awaitsProbe(node, machine)))
+        .filter(node ->
+            node.findClaim(machine) != null
+                || (node.belongsToCluster() && awaitsProbe(node, machine)))
         .findFirst();
   }
 
@@ -259,19 +255,17 @@ final class WorkerSessions {
   private void forgetStoppedConnection(String name, Instant now) {
     List<NodeState> formerHosts =
         current.state().status().nodes().stream()
-            .filter(
-                node ->
-                    node.findHistory(name)
-                        .map(ResourceHistory::agent)
-                        .filter(AgentId::isRemoteConnection)
-                        .isPresent())
+            .filter(node ->
+                node.findHistory(name)
+                    .map(ResourceHistory::agent)
+                    .filter(AgentId::isRemoteConnection)
+                    .isPresent())
             .toList();
     if (!formerHosts.isEmpty() && records(name).hosts().isEmpty()) {
-      current.edit(
-          status -> {
-            records(name).forgetFailures(status);
-            formerHosts.forEach(host -> status.node(host.name()).removeHistory(name));
-          });
+      current.edit(status -> {
+        records(name).forgetFailures(status);
+        formerHosts.forEach(host -> status.node(host.name()).removeHistory(name));
+      });
       updateSession(name, now);
     }
   }
@@ -359,13 +353,12 @@ final class WorkerSessions {
     String history = stop.entry().historyName();
     current.addEvent(
         EventLine.info(EventLine.subject(stop) + " withdrawn (" + guest + " is back)"));
-    current.edit(
-        status -> {
-          NodeDraft host = status.node(stop.node());
-          host.operations(history).stream()
-              .filter(record -> record.runningTask() == Task.STOP)
-              .forEach(record -> OperationHistoryWriter.revertStart(host, history, record, now));
-        });
+    current.edit(status -> {
+      NodeDraft host = status.node(stop.node());
+      host.operations(history).stream()
+          .filter(record -> record.runningTask() == Task.STOP)
+          .forEach(record -> OperationHistoryWriter.revertStart(host, history, record, now));
+    });
   }
 
   /** An earlier leader may have begun the operation. */
@@ -398,19 +391,17 @@ final class WorkerSessions {
     Stream<NodeState> candidates =
         machine != null ? records(machine).hosts().stream() : possibleHosts(earlier.hosts());
     Optional<NodeState> nextHost = candidates.findFirst();
-    nextHost.ifPresent(
-        host ->
-            current.edit(
-                status -> {
-                  if (status.node(name).has(NodeFlag.FENCED)) {
-                    connection.forgetFailures(status); // they would get it fenced again
-                  }
-                  connection.recordStop(status, now);
-                  if (!earlier.recordStart(status, host.name(), now)) {
-                    connection.recordStart(status, host.name(), now);
-                  }
-                  status.node(name).remove(NodeFlag.FENCED);
-                }));
+    nextHost.ifPresent(host ->
+        current.edit(status -> {
+          if (status.node(name).has(NodeFlag.FENCED)) {
+            connection.forgetFailures(status); // they would get it fenced again
+          }
+          connection.recordStop(status, now);
+          if (!earlier.recordStart(status, host.name(), now)) {
+            connection.recordStart(status, host.name(), now);
+          }
+          status.node(name).remove(NodeFlag.FENCED);
+        }));
     return nextHost.isPresent() || machine != null;
   }
 

@@ -131,16 +131,15 @@ public final class ClusterMember
     }
     context
         .loop()
-        .execute(
-            () -> {
-              if (entry instanceof LogEntry.NodeListChange) {
-                parts.nodeListExchange.readLog();
-              }
-              if (!changesOnlyVersion(entry, before)) {
-                configurationNotifier.entryApplied(entry);
-              }
-              parts.alerts.entryApplied(entry, before, activeLeader() != null);
-            });
+        .execute(() -> {
+          if (entry instanceof LogEntry.NodeListChange) {
+            parts.nodeListExchange.readLog();
+          }
+          if (!changesOnlyVersion(entry, before)) {
+            configurationNotifier.entryApplied(entry);
+          }
+          parts.alerts.entryApplied(entry, before, activeLeader() != null);
+        });
   }
 
   /** Whether an agent has written the marks that its record had already, which needs no plan. */
@@ -153,10 +152,9 @@ public final class ClusterMember
   void operationEnded(OperationAssignment assignment, AgentResult result) {
     context
         .loop()
-        .execute(
-            () ->
-                parts.alerts.operationEnded(
-                    assignment.operation(), result.operationResult(), result.duration()));
+        .execute(() ->
+            parts.alerts.operationEnded(
+                assignment.operation(), result.operationResult(), result.duration()));
   }
 
   void fencingFailedWithoutLeader(FencingRecord attempt) {
@@ -188,13 +186,12 @@ public final class ClusterMember
     context.statistics().leaderElected();
     context
         .loop()
-        .execute(
-            () -> {
-              parts.nodeListExchange.readLog();
-              parts.fencingMessages.leaderChanged(null);
-              parts.leadershipManager.leadershipGained(term);
-              repeatToolRequests(node -> true);
-            });
+        .execute(() -> {
+          parts.nodeListExchange.readLog();
+          parts.fencingMessages.leaderChanged(null);
+          parts.leadershipManager.leadershipGained(term);
+          repeatToolRequests(node -> true);
+        });
   }
 
   @Override
@@ -204,12 +201,11 @@ public final class ClusterMember
     }
     context
         .loop()
-        .execute(
-            () -> {
-              parts.fencingMessages.leaderChanged(leader);
-              parts.leadershipManager.leaderChanged(leader);
-              repeatToolRequests(node -> !node.equals(leader));
-            });
+        .execute(() -> {
+          parts.fencingMessages.leaderChanged(leader);
+          parts.leadershipManager.leaderChanged(leader);
+          repeatToolRequests(node -> !node.equals(leader));
+        });
   }
 
   private void repeatToolRequests(Predicate<String> sentTo) {
@@ -220,22 +216,21 @@ public final class ClusterMember
   public void failed(String reason) {
     context
         .loop()
-        .execute(
-            () -> {
-              context
-                  .logger()
-                  .warn(
-                      "replication failed: %s; the daemon restarts as soon as it can write"
-                          .formatted(reason));
-              // Until the disk works, a new process would fail too. This one can still run
-              // resources.
-              context.machine().newThread("replication").execute(this::closeFailedLog);
-              context
-                  .loop()
-                  .whenComplete(
-                      parts.disk.awaitWritable().thenCompose(writable -> awaitIdle()),
-                      idle -> replicationFailed(reason));
-            });
+        .execute(() -> {
+          context
+              .logger()
+              .warn(
+                  "replication failed: %s; the daemon restarts as soon as it can write"
+                      .formatted(reason));
+          // Until the disk works, a new process would fail too. This one can still run
+          // resources.
+          context.machine().newThread("replication").execute(this::closeFailedLog);
+          context
+              .loop()
+              .whenComplete(
+                  parts.disk.awaitWritable().thenCompose(writable -> awaitIdle()),
+                  idle -> replicationFailed(reason));
+        });
   }
 
   private void closeFailedLog() {
@@ -423,17 +418,16 @@ public final class ClusterMember
   void rulesFailed(String line) {
     context
         .loop()
-        .execute(
-            () -> {
-              ActiveLeader activeLeader = activeLeader();
-              if (activeLeader == null) {
-                context.logger().warn(line);
-              } else {
-                activeLeader
-                    .clusterController()
-                    .changeStatus(status -> {}, EventLine.problem(line), context.clock().instant());
-              }
-            });
+        .execute(() -> {
+          ActiveLeader activeLeader = activeLeader();
+          if (activeLeader == null) {
+            context.logger().warn(line);
+          } else {
+            activeLeader
+                .clusterController()
+                .changeStatus(status -> {}, EventLine.problem(line), context.clock().instant());
+          }
+        });
   }
 
   /** Ends this member's part in the replication; only a new process can take part again. */
@@ -742,10 +736,9 @@ public final class ClusterMember
     Instant end = context.monotonicClock().instant().plus(CONFIRMATION_TIMEOUT);
     return context
         .loop()
-        .waitUntil(
-            () ->
-                parts.nodeWorker.createReport().unconfirmedResults().isEmpty()
-                    || context.monotonicClock().instant().isAfter(end));
+        .waitUntil(() ->
+            parts.nodeWorker.createReport().unconfirmedResults().isEmpty()
+                || context.monotonicClock().instant().isAfter(end));
   }
 
   /** Completes when an operator wants this node to leave the cluster. */

@@ -85,12 +85,11 @@ public final class MemberDaemon implements Daemon {
     }
     context
         .loop()
-        .execute(
-            () ->
-                member.start(
-                    transport::timeSinceHeartbeat,
-                    transport::reachableTime,
-                    transport::lastContactWith));
+        .execute(() ->
+            member.start(
+                transport::timeSinceHeartbeat,
+                transport::reachableTime,
+                transport::lastContactWith));
 
     parts.register(
         MonitoringServer.start(context, environment::condition, member::health, member::observe));
@@ -149,10 +148,9 @@ public final class MemberDaemon implements Daemon {
     }
     problems
         .values()
-        .forEach(
-            problem ->
-                daemonLogger.warn(
-                    "one link is unavailable and will be retried: " + problem.getMessage()));
+        .forEach(problem ->
+            daemonLogger.warn(
+                "one link is unavailable and will be retried: " + problem.getMessage()));
     new MissingAddressRetry(
             listener,
             parts.register(runtime.context.machine().newTimer("listening")),

@@ -385,9 +385,8 @@ final class MemberParts {
   }
 
   private static ClusterStateMachine.ConfigurationReader configurationReader(DaemonLogger logger) {
-    return new CachedConfigurationReader(
-        (name, text) ->
-            ConfigurationTextReader.read(
-                name, text, mistake -> logger.warn("configuration: " + mistake)));
+    return new CachedConfigurationReader((name, text) ->
+        ConfigurationTextReader.read(
+            name, text, mistake -> logger.warn("configuration: " + mistake)));
   }
 }

@@ -172,10 +172,9 @@ public final class FencingDeviceReader {
     /** Checks for rare options of single actions, which the catalogue does not contain. */
     private static boolean isActionParameter(String name) {
       return Arrays.stream(FenceAgentAction.values())
-          .flatMap(
-              action ->
-                  Stream.of("_action", "_timeout", "_retries")
-                      .map(part -> PREFIX + action.apiName() + part))
+          .flatMap(action ->
+              Stream.of("_action", "_timeout", "_retries")
+                  .map(part -> PREFIX + action.apiName() + part))
           .anyMatch(Predicate.isEqual(name));
     }
 
@@ -200,11 +199,10 @@ public final class FencingDeviceReader {
       return DurationParser.parseMillis(text).stream()
           .mapToObj(Duration::ofMillis)
           .findFirst()
-          .orElseGet(
-              () -> {
-                addProblem(name, text, "a duration such as 30s, 5min or PT1H");
-                return defaultValue;
-              });
+          .orElseGet(() -> {
+            addProblem(name, text, "a duration such as 30s, 5min or PT1H");
+            return defaultValue;
+          });
     }
 
     int number(String name, int defaultValue) {

@@ -47,13 +47,12 @@ public record FencingTopology(
    */
   public List<FencingLevel> matchingLevels(String node, FencingLevelTarget target) {
     return levels.stream()
-        .filter(
-            level ->
-                switch (target) {
-                  case NAME -> node.equalsIgnoreCase(level.target());
-                  case PATTERN -> matchesPattern(level.targetPattern(), node);
-                  case ATTRIBUTE -> hasAttribute(level, node);
-                })
+        .filter(level ->
+            switch (target) {
+              case NAME -> node.equalsIgnoreCase(level.target());
+              case PATTERN -> matchesPattern(level.targetPattern(), node);
+              case ATTRIBUTE -> hasAttribute(level, node);
+            })
         .findFirst()
         .map(this::levelsWithSameTarget)
         .orElse(List.of());

@@ -39,14 +39,12 @@ final class DiagnosticCollector {
     Map<String, List<Diagnostic>> all = new LinkedHashMap<>();
     open.stream()
         .collect(Collectors.groupingBy(Document::folder))
-        .forEach(
-            (folder, documents) -> {
-              DiagnosticCollector collector = new DiagnosticCollector(documents, uriOf);
-              folder.ifPresentOrElse(collector::check, collector::rejectPath);
-              collector.byUri.forEach(
-                  (uri, found) ->
-                      all.computeIfAbsent(uri, first -> new ArrayList<>()).addAll(found));
-            });
+        .forEach((folder, documents) -> {
+          DiagnosticCollector collector = new DiagnosticCollector(documents, uriOf);
+          folder.ifPresentOrElse(collector::check, collector::rejectPath);
+          collector.byUri.forEach(
+              (uri, found) -> all.computeIfAbsent(uri, first -> new ArrayList<>()).addAll(found));
+        });
     return all;
   }
 

@@ -40,19 +40,16 @@ record FactMeanings(FactCatalogue catalogue) {
     String parameters =
         Stream.of(method.getParameters()).map(Parameter::getName).collect(Collectors.joining(", "));
     return findFact(type).stream()
-        .flatMap(
-            fact ->
-                Stream.concat(
-                    fact.methods().stream()
-                        .filter(
-                            each ->
-                                each.name().equals(name) && each.parameters().equals(parameters))
-                        .map(FactDescription.Method::meaning),
-                    fact.factories().stream()
-                        .filter(
-                            each ->
-                                each.name().equals(name) && each.parameters().equals(parameters))
-                        .map(FactDescription.Factory::meaning)))
+        .flatMap(fact ->
+            Stream.concat(
+                fact.methods().stream()
+                    .filter(
+                        each -> each.name().equals(name) && each.parameters().equals(parameters))
+                    .map(FactDescription.Method::meaning),
+                fact.factories().stream()
+                    .filter(
+                        each -> each.name().equals(name) && each.parameters().equals(parameters))
+                    .map(FactDescription.Factory::meaning)))
         .findFirst()
         .orElse("");
   }

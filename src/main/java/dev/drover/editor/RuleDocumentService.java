@@ -103,10 +103,9 @@ final class RuleDocumentService implements TextDocumentService {
   private Optional<Request> readRequest(TextDocumentPositionParams parameters) {
     return documents
         .find(parameters.getTextDocument().getUri())
-        .flatMap(
-            document ->
-                Cursor.at(document.text(), document.offsetOf(parameters.getPosition()))
-                    .map(cursor -> new Request(document, cursor, documents.rulesAround(document))));
+        .flatMap(document ->
+            Cursor.at(document.text(), document.offsetOf(parameters.getPosition()))
+                .map(cursor -> new Request(document, cursor, documents.rulesAround(document))));
   }
 
   private SymbolFinder symbolFinder(Request request) {

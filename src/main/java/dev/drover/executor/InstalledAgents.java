@@ -104,10 +104,9 @@ public final class InstalledAgents {
     switch (standard) {
       case "ocf" ->
           fileNames(List.of(ocfAgentFolder))
-              .forEach(
-                  provider ->
-                      fileNames(List.of(ocfAgentFolder.resolve(provider)))
-                          .forEach(type -> names.add(prefix + provider + ":" + type)));
+              .forEach(provider ->
+                  fileNames(List.of(ocfAgentFolder.resolve(provider)))
+                      .forEach(type -> names.add(prefix + provider + ":" + type)));
       case "lsb" -> fileNames(List.of(initScriptFolder)).forEach(type -> names.add(prefix + type));
       case "stonith" ->
           fileNames(fenceAgentFolders).stream()

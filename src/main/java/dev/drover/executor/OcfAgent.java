@@ -167,11 +167,10 @@ public final class OcfAgent implements ResourceAgent {
         metadata
             .reloadSupport(
                 call.agent(), file, metadataEnvironment(ocfRoot, toolFolder, call.agent()))
-            .thenApply(
-                answered ->
-                    metadata.privateParameters(file).stream()
-                        .map(name -> call.parameters().getOrDefault(name, ""))
-                        .toList())
+            .thenApply(answered ->
+                metadata.privateParameters(file).stream()
+                    .map(name -> call.parameters().getOrDefault(name, ""))
+                    .toList())
             .thenApply(values -> result.masking(Secrets.ofValues(values)))
             .thenAccept(whenEnded);
   }
@@ -215,13 +214,12 @@ public final class OcfAgent implements ResourceAgent {
       CompletableFuture<Optional<ReloadSupport>> reloadSupport,
       Consumer<AgentResult> whenEnded) {
     CompletableFuture<RunningCall> reloadCall =
-        reloadSupport.thenApply(
-            support -> {
-              TaskName task =
-                  support.map(ReloadSupport::task).map(TaskName::of).orElse(Task.RELOAD_AGENT);
-              return runAndAddReloadSupport(
-                  file, call.withTask(task), CompletableFuture.completedFuture(support), whenEnded);
-            });
+        reloadSupport.thenApply(support -> {
+          TaskName task =
+              support.map(ReloadSupport::task).map(TaskName::of).orElse(Task.RELOAD_AGENT);
+          return runAndAddReloadSupport(
+              file, call.withTask(task), CompletableFuture.completedFuture(support), whenEnded);
+        });
     return () -> {
       if (reloadSupport.completeExceptionally(new CancellationException())) {
         whenEnded.accept(AgentResult.cancelled(call, Duration.ZERO));
@@ -260,9 +258,8 @@ public final class OcfAgent implements ResourceAgent {
     Map<String, String> variables = new TreeMap<>();
     variables.put(PARAMETER_PREFIX + "crm_feature_set", PACEMAKER_FEATURE_SET);
     call.parameters()
-        .forEach(
-            (name, value) ->
-                variables.put(name.equals(CHECK_LEVEL) ? name : PARAMETER_PREFIX + name, value));
+        .forEach((name, value) ->
+            variables.put(name.equals(CHECK_LEVEL) ? name : PARAMETER_PREFIX + name, value));
     call.metaAttributes()
         .forEach((name, value) -> variables.put(META_PREFIX + name.replace('-', '_'), value));
     variables.put(META_PREFIX + "name", call.task().text());

@@ -60,10 +60,9 @@ public final class PacemakerToolCheck {
         .filter(tool -> text.contains(tool.toString()))
         .filter(tool -> Pattern.compile("(?m)^(?!\\s*#).*" + tool + "\\b").matcher(text).find())
         .findFirst()
-        .map(
-            tool ->
-                "`%s` calls `%s`, which is not Drover's tool; hint: remove Pacemaker's packages, and make sure that `%s` is writable"
-                    .formatted(call.agent(), tool, SystemToolLinks.FOLDER));
+        .map(tool ->
+            "`%s` calls `%s`, which is not Drover's tool; hint: remove Pacemaker's packages, and make sure that `%s` is writable"
+                .formatted(call.agent(), tool, SystemToolLinks.FOLDER));
   }
 
   /** Returns the tools of Pacemaker whose calls keep an agent from starting a resource. */

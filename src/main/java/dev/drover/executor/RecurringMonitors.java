@@ -173,33 +173,31 @@ public final class RecurringMonitors {
 
     @Override
     public void runNow(Consumer<AgentResult> whenEnded) {
-      onTimerThread(
-          () -> {
-            boolean canStartNow = !isRunning && runNowCallback == null;
-            runNowCallback = whenEnded;
-            if (canStartNow) {
-              if (nextRun != null) {
-                nextRun.cancel(false);
-              }
-              run();
-            }
-          });
+      onTimerThread(() -> {
+        boolean canStartNow = !isRunning && runNowCallback == null;
+        runNowCallback = whenEnded;
+        if (canStartNow) {
+          if (nextRun != null) {
+            nextRun.cancel(false);
+          }
+          run();
+        }
+      });
     }
 
     @Override
     public void cancel() {
       cancelled = true;
-      onTimerThread(
-          () -> {
-            if (nextRun != null) {
-              nextRun.cancel(false);
-            }
-            checks.cancellation().run();
-            if (runningCall != null) {
-              // Has no effect on a run that has completed.
-              runningCall.cancel();
-            }
-          });
+      onTimerThread(() -> {
+        if (nextRun != null) {
+          nextRun.cancel(false);
+        }
+        checks.cancellation().run();
+        if (runningCall != null) {
+          // Has no effect on a run that has completed.
+          runningCall.cancel();
+        }
+      });
     }
   }
 }

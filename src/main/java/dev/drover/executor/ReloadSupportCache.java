@@ -165,24 +165,23 @@ public final class ReloadSupportCache {
       AgentId agent, Path file, Map<String, String> environment, boolean isFirstRequest) {
     Program program = new Program(List.of(file.toString(), "meta-data"), environment, "", TIMEOUT);
     CompletableFuture<ProgramResult> metadata = programRunner.resultOf(program);
-    return metadata.thenApply(
-        programResult -> {
-          try {
-            Optional<ReloadSupport> support = parse(agent, programResult);
-            privateParameters.put(
-                file, reader.readPrivateParameters(agent.toString(), programResult.output()));
-            timeouts.put(file, reader.readTimeouts(agent.toString(), programResult.output()));
-            return support;
-          } catch (InvalidMetadataException e) {
-            if (isFirstRequest && programResult.endKind() != EndKind.CANCELLED) {
-              logger.accept(warning(String.valueOf(e.getMessage()), agent, file));
-            }
-            if (hasNotAnswered(programResult)) {
-              throw new CancellationException("no metadata for " + agent);
-            }
-            return Optional.empty();
-          }
-        });
+    return metadata.thenApply(programResult -> {
+      try {
+        Optional<ReloadSupport> support = parse(agent, programResult);
+        privateParameters.put(
+            file, reader.readPrivateParameters(agent.toString(), programResult.output()));
+        timeouts.put(file, reader.readTimeouts(agent.toString(), programResult.output()));
+        return support;
+      } catch (InvalidMetadataException e) {
+        if (isFirstRequest && programResult.endKind() != EndKind.CANCELLED) {
+          logger.accept(warning(String.valueOf(e.getMessage()), agent, file));
+        }
+        if (hasNotAnswered(programResult)) {
+          throw new CancellationException("no metadata for " + agent);
+        }
+        return Optional.empty();
+      }
+    });
   }
 
   private Optional<ReloadSupport> parse(AgentId agent, ProgramResult programResult)

@@ -37,26 +37,24 @@ public final class SerialResourceAgent implements ResourceAgent {
     CompletableFuture<Boolean> mayStart = new CompletableFuture<>();
     CompletableFuture<RunningCall> running = new CompletableFuture<>();
     var unused =
-        earlierCalls.thenRun(
-            () -> {
-              if (mayStart.complete(true)) {
-                running.complete(run(call, whenEnded, ended));
-              } else {
-                finish(call.resource(), ended);
-              }
-            });
+        earlierCalls.thenRun(() -> {
+          if (mayStart.complete(true)) {
+            running.complete(run(call, whenEnded, ended));
+          } else {
+            finish(call.resource(), ended);
+          }
+        });
     return () -> {
       if (mayStart.complete(false)) {
         whenEnded.accept(AgentResult.cancelled(call, Duration.ZERO));
       } else {
         var alsoUnused =
-            running.thenAccept(
-                started -> {
-                  started.cancel();
-                  if (call.task() == Task.MONITOR) {
-                    finish(call.resource(), ended);
-                  }
-                });
+            running.thenAccept(started -> {
+              started.cancel();
+              if (call.task() == Task.MONITOR) {
+                finish(call.resource(), ended);
+              }
+            });
       }
     };
   }

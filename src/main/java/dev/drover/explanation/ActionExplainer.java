@@ -93,15 +93,12 @@ final class ActionExplainer {
     Optional<Moved> departure = context.past.findDeparture(primitive, Role.STARTED);
     return findWaitingResource(primitive, node)
         .or(() -> departure.flatMap(left -> explainArrival(primitive, left, node)))
-        .or(
-            () ->
-                findLastFailure(primitive, node)
-                    .map(failure -> ChangeKind.RESTARTS.of(node, failure)))
-        .orElseGet(
-            () ->
-                root.kind() == ResourceKind.CLONE
-                    ? Topic.LACKS_INSTANCE.of(root.id())
-                    : ChangeKind.STARTS.of(node, explainPlace(primitive, node)));
+        .or(() ->
+            findLastFailure(primitive, node).map(failure -> ChangeKind.RESTARTS.of(node, failure)))
+        .orElseGet(() ->
+            root.kind() == ResourceKind.CLONE
+                ? Topic.LACKS_INSTANCE.of(root.id())
+                : ChangeKind.STARTS.of(node, explainPlace(primitive, node)));
   }
 
   /** During a live migration, a primitive is active on both nodes. */
@@ -141,13 +138,12 @@ final class ActionExplainer {
   /** Returns the failure since which a primitive has not started on a node. */
   private Optional<Reason> findLastFailure(ResourceAssessment primitive, String node) {
     return findLastOperation(primitive, node, FactExplainer::isFailure)
-        .filter(
-            failed ->
-                findLastOperation(
-                        primitive,
-                        node,
-                        each -> each.operation() == Task.START && each.callId() > failed.callId())
-                    .isEmpty())
+        .filter(failed ->
+            findLastOperation(
+                    primitive,
+                    node,
+                    each -> each.operation() == Task.START && each.callId() > failed.callId())
+                .isEmpty())
         .flatMap(failed -> context.nodeNamed(node))
         .flatMap(found -> context.facts.findFailure(primitive.id(), found.id()));
   }
@@ -203,11 +199,10 @@ final class ActionExplainer {
     return findLoss(primitive, source)
         .or(() -> findWaitingResource(primitive, target))
         .or(() -> findFailedInstance(primitive, source))
-        .orElseGet(
-            () ->
-                context.relatedRules.addTo(
-                    ResourceExplainer.selectFor(
-                        source, context.placements.explain(primitive, target))));
+        .orElseGet(() ->
+            context.relatedRules.addTo(
+                ResourceExplainer.selectFor(
+                    source, context.placements.explain(primitive, target))));
   }
 
   private Optional<Reason> findLoss(ResourceAssessment primitive, String node) {
@@ -236,9 +231,8 @@ final class ActionExplainer {
   private Optional<Reason> findFailedInstance(ResourceAssessment primitive, String node) {
     Set<String> names = context.namesInConstraints(primitive.id());
     return context.conclusions.facts(RunningAlternative.class).stream()
-        .filter(
-            each ->
-                names.contains(each.service()) && context.nodeName(each.failedOn()).equals(node))
+        .filter(each ->
+            names.contains(each.service()) && context.nodeName(each.failedOn()).equals(node))
         .findFirst()
         .map(each -> Relation.FAILED_ON.of(each.primitive(), node));
   }
@@ -246,11 +240,10 @@ final class ActionExplainer {
   private Optional<Reason> findPromotion(ResourceAssessment primitive, String node) {
     return context
         .findPromotableClone(primitive.id())
-        .flatMap(
-            clone ->
-                context
-                    .nodeNamed(node)
-                    .flatMap(found -> context.promotions.explainChoice(clone, found)));
+        .flatMap(clone ->
+            context
+                .nodeNamed(node)
+                .flatMap(found -> context.promotions.explainChoice(clone, found)));
   }
 
   private Reason explainPromotion(ResourceAssessment primitive, String node, Reason choice) {
@@ -271,12 +264,11 @@ final class ActionExplainer {
         .past
         .findDeparture(primitive, Role.PROMOTED)
         .filter(left -> !left.move().source().equals(node))
-        .map(
-            left ->
-                ChangeKind.ROLE_MOVES_FROM.of(
-                    left.move().source(),
-                    Objects.requireNonNullElse(
-                        left.event(), ResourceExplainer.selectFor(left.move().source(), choice))))
+        .map(left ->
+            ChangeKind.ROLE_MOVES_FROM.of(
+                left.move().source(),
+                Objects.requireNonNullElse(
+                    left.event(), ResourceExplainer.selectFor(left.move().source(), choice))))
         .orElse(ChangeKind.IS_PROMOTED.of(node, choice));
   }
 
@@ -289,10 +281,9 @@ final class ActionExplainer {
           && context.isPromotedNext(other.id())
           && other.roles().get(next) != Role.PROMOTED) {
         Optional<Reason> cause =
-            trigger.or(
-                () ->
-                    findPromotion(other, next)
-                        .map(choice -> ResourceExplainer.selectFor(node, choice)));
+            trigger.or(() ->
+                findPromotion(other, next)
+                    .map(choice -> ResourceExplainer.selectFor(node, choice)));
         if (cause.isPresent()) {
           return ChangeKind.ROLE_MOVES_TO.of(next, cause.get());
         }
@@ -312,19 +303,17 @@ final class ActionExplainer {
     return Stream.ofNullable(action.resource())
         .flatMap(resource -> context.primitivesNamed(resource).stream())
         .flatMap(primitive -> scoresOf(primitive, task))
-        .flatMap(
-            score -> {
-              boolean needsPositive = score.node().equals(action.node()) != isLeaving;
-              List<ScorePart> rows = Sentences.rows(score, List.of(), context.style);
-              return IntStream.range(0, rows.size())
-                  .filter(
-                      i ->
-                          needsPositive
-                              ? rows.get(i).score().isPositive()
-                              : rows.get(i).score().isNegative())
-                  .boxed()
-                  .flatMap(i -> textsOf(rows.get(i), score.parts().get(i)));
-            });
+        .flatMap(score -> {
+          boolean needsPositive = score.node().equals(action.node()) != isLeaving;
+          List<ScorePart> rows = Sentences.rows(score, List.of(), context.style);
+          return IntStream.range(0, rows.size())
+              .filter(i ->
+                  needsPositive
+                      ? rows.get(i).score().isPositive()
+                      : rows.get(i).score().isNegative())
+              .boxed()
+              .flatMap(i -> textsOf(rows.get(i), score.parts().get(i)));
+        });
   }
 
   private Stream<NodeScore> scoresOf(ResourceAssessment primitive, Task task) {
@@ -338,10 +327,9 @@ final class ActionExplainer {
     Stream<NodeScore> ofPlace =
         Stream.of(primitive, context.placements.findChooser(primitive))
             .distinct()
-            .flatMap(
-                scored ->
-                    context.nodesFor(scored).stream()
-                        .map(node -> context.scores.placementScore(scored, node)));
+            .flatMap(scored ->
+                context.nodesFor(scored).stream()
+                    .map(node -> context.scores.placementScore(scored, node)));
     return Stream.concat(ofPromotion, ofPlace);
   }
 

@@ -190,11 +190,10 @@ final class ActiveResourceExplainer {
         context
             .placements
             .findStay(primitive)
-            .orElseGet(
-                () ->
-                    context.findAction(primitive.id(), Task.DEMOTE).isPresent()
-                        ? Condition.DEMOTED
-                        : context.blocked.explainStop(primitive));
+            .orElseGet(() ->
+                context.findAction(primitive.id(), Task.DEMOTE).isPresent()
+                    ? Condition.DEMOTED
+                    : context.blocked.explainStop(primitive));
     boolean hasStopFailed = failure.filter(found -> Task.STOP.matches(found.task())).isPresent();
     if (primitive.blocked() && context.fencing.isDisabled() && hasStopFailed) {
       response =

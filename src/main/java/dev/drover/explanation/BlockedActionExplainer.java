@@ -170,31 +170,28 @@ final class BlockedActionExplainer {
             context.applyingTo(id, StartNotAllowed.class, StartNotAllowed::resource),
             facts
                 .about(id, RoleBlocked.class, RoleBlocked::resource)
-                .filter(
-                    fact ->
-                        context.facts.isTimed(fact)
-                            || facts.conclusionsOf(fact).stream().anyMatch(context::isFromPolicy)),
+                .filter(fact ->
+                    context.facts.isTimed(fact)
+                        || facts.conclusionsOf(fact).stream().anyMatch(context::isFromPolicy)),
             context.applyingTo(id, Frozen.class, Frozen::resource))
         .<Object>flatMap(each -> each)
         .filter(fact -> !context.handovers.isCausedByHandover(fact))
         .min(Comparator.comparing(context.facts::isTimed))
         .map(
             fact -> new StopReason(context.facts.explain(fact), context.facts.isTimed(fact), false))
-        .or(
-            () ->
-                blocks(primitive, role).stream()
-                    .flatMap(block -> findProvider(block, explained).stream())
-                    .findFirst());
+        .or(() ->
+            blocks(primitive, role).stream()
+                .flatMap(block -> findProvider(block, explained).stream())
+                .findFirst());
   }
 
   private List<RoleBlocked> blocks(ResourceAssessment primitive, Role role) {
     return context
         .factsAbout(primitive.id(), RoleBlocked.class, RoleBlocked::resource)
-        .filter(
-            block ->
-                block.role() == role
-                    && block.cause().kind() != Cause.Kind.NOT_ALLOWED
-                    && !block.cause().subject().isEmpty())
+        .filter(block ->
+            block.role() == role
+                && block.cause().kind() != Cause.Kind.NOT_ALLOWED
+                && !block.cause().subject().isEmpty())
         .sorted(
             Comparator.comparing((RoleBlocked block) -> block.cause().kind())
                 .thenComparing(block -> block.cause().subject()))
@@ -226,12 +223,11 @@ final class BlockedActionExplainer {
             .filter(OrderPair.class::isInstance)
             .map(OrderPair.class::cast)
             .filter(order -> !Task.PROMOTE.matches(order.firstAction()))
-            .map(
-                order ->
-                    new StateReference(
-                        Kind.CONSTRAINT,
-                        Objects.requireNonNullElse(order.first(), block.resource()),
-                        order.id()))
+            .map(order ->
+                new StateReference(
+                    Kind.CONSTRAINT,
+                    Objects.requireNonNullElse(order.first(), block.resource()),
+                    order.id()))
             .limit(1)
             .toList();
     List<ResourceAssessment> parts = context.primitivesNamed(cause.subject());
@@ -241,19 +237,16 @@ final class BlockedActionExplainer {
         parts.stream()
             .filter(this::isUnavailable)
             .min(Comparator.comparing(ResourceAssessment::removed))
-            .filter(
-                part ->
-                    part.id().equals(part.baseName())
-                        || parts.stream().allMatch(this::isUnavailable))
+            .filter(part ->
+                part.id().equals(part.baseName()) || parts.stream().allMatch(this::isUnavailable))
             .map(part -> context.stopped.explainDependency(link, part, orders, explained));
     return stopped
         .or(() -> findMissingInstancesOrPromotion(cause, explained))
-        .map(
-            found ->
-                rules.isEmpty()
-                    ? found
-                    : new StopReason(
-                        new Noted(found.reason(), rules), found.isStarting(), found.isDependent()));
+        .map(found ->
+            rules.isEmpty()
+                ? found
+                : new StopReason(
+                    new Noted(found.reason(), rules), found.isStarting(), found.isDependent()));
   }
 
   private Optional<StopReason> findMissingInstancesOrPromotion(Cause cause, Set<String> explained) {
@@ -298,11 +291,10 @@ final class BlockedActionExplainer {
   /** Returns the immediate cause for which a primitive cannot take a role. */
   Reason explainDirectly(ResourceAssessment primitive, Role role) {
     return findUnfencedNode()
-        .or(
-            () ->
-                blocks(primitive, role).stream()
-                    .findFirst()
-                    .map(block -> explain(block.cause(), primitive)))
+        .or(() ->
+            blocks(primitive, role).stream()
+                .findFirst()
+                .map(block -> explain(block.cause(), primitive)))
         .orElse(Condition.IMPOSSIBLE_ACTION);
   }
 
@@ -313,19 +305,15 @@ final class BlockedActionExplainer {
         .findStay(primitive)
         .or(() -> findPinned(primitive.id(), primitive))
         .or(this::findUnfencedNode)
-        .or(
-            () ->
-                context
-                    .factsAbout(primitive.id(), Pinned.class, Pinned::resource)
-                    .map(Pinned::cause)
-                    .filter(cause -> !cause.subject().isEmpty())
-                    .min(Comparator.comparing(Cause::subject))
-                    .map(
-                        cause ->
-                            withMutualWait(
-                                toAction(cause, Progress.IMPOSSIBLE),
-                                cause.subject(),
-                                primitive.id())))
+        .or(() ->
+            context
+                .factsAbout(primitive.id(), Pinned.class, Pinned::resource)
+                .map(Pinned::cause)
+                .filter(cause -> !cause.subject().isEmpty())
+                .min(Comparator.comparing(Cause::subject))
+                .map(cause ->
+                    withMutualWait(
+                        toAction(cause, Progress.IMPOSSIBLE), cause.subject(), primitive.id())))
         .orElse(Condition.IMPOSSIBLE_ACTION);
   }
 
@@ -374,10 +362,9 @@ final class BlockedActionExplainer {
       default ->
           findPinned(cause.subject(), subject)
               .filter(pinned -> cause.kind() == Cause.Kind.IMPOSSIBLE_TASK)
-              .orElseGet(
-                  () ->
-                      withMutualWait(
-                          toAction(cause, Progress.IMPOSSIBLE), subject.id(), cause.subject()));
+              .orElseGet(() ->
+                  withMutualWait(
+                      toAction(cause, Progress.IMPOSSIBLE), subject.id(), cause.subject()));
     };
   }
 
@@ -407,11 +394,10 @@ final class BlockedActionExplainer {
             .map(ResourceAssessment::id)
             .collect(Collectors.toSet());
     return context.decision.transition().actions().stream()
-        .filter(
-            action ->
-                action.task().text().equals(cause.task())
-                    && ids.contains(action.resource())
-                    && (progress == Progress.IMPOSSIBLE ? !action.runnable() : action.isExecuted()))
+        .filter(action ->
+            action.task().text().equals(cause.task())
+                && ids.contains(action.resource())
+                && (progress == Progress.IMPOSSIBLE ? !action.runnable() : action.isExecuted()))
         .findFirst()
         .map(action -> toAction(action, progress))
         .orElse(new OtherAction(progress, cause.task(), cause.subject(), null));

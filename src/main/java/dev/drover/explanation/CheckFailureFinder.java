@@ -60,16 +60,15 @@ final class CheckFailureFinder {
     return primitive.activeOn().stream()
         .flatMap(name -> context.nodeNamed(name).stream())
         .filter(node -> isUnresolved(primitive, node))
-        .flatMap(
-            node ->
-                context
-                    .findLastOperation(
-                        primitive.id(),
-                        node.id(),
-                        each -> each.operation() == Task.START && !each.hasFailed())
-                    .filter(start -> start.lastChange() >= failedAt(primitive, node) / 1000)
-                    .map(start -> new Restart(primitive, node, start.lastChange() * 1000))
-                    .stream());
+        .flatMap(node ->
+            context
+                .findLastOperation(
+                    primitive.id(),
+                    node.id(),
+                    each -> each.operation() == Task.START && !each.hasFailed())
+                .filter(start -> start.lastChange() >= failedAt(primitive, node) / 1000)
+                .map(start -> new Restart(primitive, node, start.lastChange() * 1000))
+                .stream());
   }
 
   private Reason explain(String subject, Restart last, List<Restart> restarts) {
@@ -104,12 +103,11 @@ final class CheckFailureFinder {
         .filter(each -> failedAt(each, source) <= move.time())
         .filter(each -> !checksOf(each, each.promotable()).isEmpty())
         .findFirst()
-        .map(
-            failed ->
-                new CheckFailed(
-                    failed.baseName().equals(primitive.baseName()) ? null : failed.baseName(),
-                    checksOf(failed, failed.promotable()),
-                    List.of(source.name())));
+        .map(failed ->
+            new CheckFailed(
+                failed.baseName().equals(primitive.baseName()) ? null : failed.baseName(),
+                checksOf(failed, failed.promotable()),
+                List.of(source.name())));
   }
 
   /** Returns a primitive, the rest of its group, and what is directly colocated with these. */

@@ -106,13 +106,12 @@ final class CitationFinder {
     Set<StateReference> found = new LinkedHashSet<>();
     reason
         .all()
-        .forEach(
-            each -> {
-              if (each instanceof Cited cited) {
-                found.addAll(cited.references());
-                cited.facts().forEach(fact -> found.addAll(findReferences(fact)));
-              }
-            });
+        .forEach(each -> {
+          if (each instanceof Cited cited) {
+            found.addAll(cited.references());
+            cited.facts().forEach(fact -> found.addAll(findReferences(fact)));
+          }
+        });
     return found;
   }
 
@@ -287,14 +286,11 @@ final class CitationFinder {
     String text = cited == null ? "" : cited.text();
     return fact.options().entrySet().stream()
         .filter(option -> text.contains('"' + option.getKey() + '"'))
-        .flatMap(
-            option ->
-                findOwner(configuration.resources(), resource, option.getKey(), Optional.empty())
-                    .or(() -> defaultOwner(option.getKey()))
-                    .map(
-                        owner ->
-                            leaf(Kind.RESOURCE_OPTION, owner, option.getKey(), option.getValue()))
-                    .stream());
+        .flatMap(option ->
+            findOwner(configuration.resources(), resource, option.getKey(), Optional.empty())
+                .or(() -> defaultOwner(option.getKey()))
+                .map(owner -> leaf(Kind.RESOURCE_OPTION, owner, option.getKey(), option.getValue()))
+                .stream());
   }
 
   private Optional<String> defaultOwner(String option) {

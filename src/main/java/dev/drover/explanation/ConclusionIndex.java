@@ -81,9 +81,8 @@ final class ConclusionIndex {
   List<Object> sourcesOf(Conclusion conclusion) {
     Stream<Object> matched =
         conclusion.sources().stream()
-            .flatMap(
-                source ->
-                    source instanceof Collection<?> several ? several.stream() : Stream.of(source));
+            .flatMap(source ->
+                source instanceof Collection<?> several ? several.stream() : Stream.of(source));
     Stream<HealthAttributeScore> summands =
         conclusion.fact() instanceof NodeHealth health
             ? facts(HealthAttributeScore.class).stream()

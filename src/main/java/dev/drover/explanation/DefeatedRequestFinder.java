@@ -134,11 +134,10 @@ final class DefeatedRequestFinder {
         if (!isFulfilled(request, resource, name)) {
           findHold(request, resource)
               .map(hold -> new Defeat(request, root.baseName(), name, Sentences.clause(hold)))
-              .ifPresent(
-                  defeat ->
-                      primitivesByDefeat
-                          .computeIfAbsent(defeat, first -> new ArrayList<>())
-                          .add(resource.id()));
+              .ifPresent(defeat ->
+                  primitivesByDefeat
+                      .computeIfAbsent(defeat, first -> new ArrayList<>())
+                      .add(resource.id()));
         }
       }
     }
@@ -231,11 +230,10 @@ final class DefeatedRequestFinder {
         .findFirst()
         .map(known.facts::explain)
         .or(() -> findPin(request, primitive))
-        .or(
-            () ->
-                Optional.ofNullable(request.target())
-                    .flatMap(target -> known.obstacles.find(id, target))
-                    .filter(obstacle -> obstacle.all().anyMatch(DefeatedRequestFinder::citesHold)));
+        .or(() ->
+            Optional.ofNullable(request.target())
+                .flatMap(target -> known.obstacles.find(id, target))
+                .filter(obstacle -> obstacle.all().anyMatch(DefeatedRequestFinder::citesHold)));
   }
 
   private Optional<Reason> findPin(Request request, ResourceAssessment primitive) {
@@ -244,11 +242,10 @@ final class DefeatedRequestFinder {
         .factsAbout(primitive.id(), Pinned.class, Pinned::resource)
         .filter(pin -> !request.isOnlyPromotion() || pin.role() == Role.PROMOTED)
         .findFirst()
-        .map(
-            pin ->
-                known.facts.findOwnRule(pin).isPresent()
-                    ? known.facts.explain(pin)
-                    : known.blocked.explainStop(primitive));
+        .map(pin ->
+            known.facts.findOwnRule(pin).isPresent()
+                ? known.facts.explain(pin)
+                : known.blocked.explainStop(primitive));
   }
 
   private static boolean citesHold(Reason reason) {

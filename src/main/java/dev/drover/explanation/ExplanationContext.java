@@ -380,9 +380,8 @@ final class ExplanationContext implements ExplainedDecision {
                 .flatMap(id -> resource(id).stream())
                 .anyMatch(each -> each.kind() == ResourceKind.CLONE);
     return decision.assessment().nodes().stream()
-        .filter(
-            node ->
-                Objects.equals(bundlesByNode.get(node.name()), isBundled ? outermost.id() : null))
+        .filter(node ->
+            Objects.equals(bundlesByNode.get(node.name()), isBundled ? outermost.id() : null))
         .toList();
   }
 
@@ -439,12 +438,10 @@ final class ExplanationContext implements ExplainedDecision {
   /** Returns whether a primitive runs on the node on which it is placed, or starts there now. */
   boolean isRunningSoon(ResourceAssessment primitive) {
     return placedNode(primitive.id())
-        .map(
-            node ->
-                primitive.activeOn().contains(node)
-                        && findAction(primitive.id(), Task.STOP).isEmpty()
-                    || findStart(primitive.id()).isPresent()
-                    || findAction(primitive.id(), Task.MIGRATE_FROM).isPresent())
+        .map(node ->
+            primitive.activeOn().contains(node) && findAction(primitive.id(), Task.STOP).isEmpty()
+                || findStart(primitive.id()).isPresent()
+                || findAction(primitive.id(), Task.MIGRATE_FROM).isPresent())
         .orElse(false);
   }
 

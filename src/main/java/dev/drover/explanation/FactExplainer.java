@@ -155,14 +155,11 @@ final class FactExplainer {
         .stream()
         .filter(context::isFromPolicy)
         .findFirst()
-        .or(
-            () ->
-                context.conclusions.conclusionsOf(fact).stream()
-                    .filter(
-                        found ->
-                            isTimed(fact)
-                                || (context.citations.isEditedCopy() && !hasKnownCause(fact)))
-                    .findFirst());
+        .or(() ->
+            context.conclusions.conclusionsOf(fact).stream()
+                .filter(found ->
+                    isTimed(fact) || (context.citations.isEditedCopy() && !hasKnownCause(fact)))
+                .findFirst());
   }
 
   private boolean hasKnownCause(Object fact) {
@@ -343,28 +340,26 @@ final class FactExplainer {
 
   private Failure ofResult(RecordedResult result) {
     return findFailure(result.resource(), result.node())
-        .orElseGet(
-            () ->
-                new Failure(
-                    null,
-                    result.operation(),
-                    Task.MONITOR.matches(result.operation()) && result.intervalMs() == 0,
-                    context.nodeName(result.node()),
-                    OcfExitCode.describe(result.rc()).toLowerCase(Locale.ROOT)));
+        .orElseGet(() ->
+            new Failure(
+                null,
+                result.operation(),
+                Task.MONITOR.matches(result.operation()) && result.intervalMs() == 0,
+                context.nodeName(result.node()),
+                OcfExitCode.describe(result.rc()).toLowerCase(Locale.ROOT)));
   }
 
   /** Returns the last failure that is recorded for a resource on the node with an id. */
   Optional<Failure> findFailure(String resource, String node) {
     return context
         .findLastOperation(resource, node, FactExplainer::isFailure)
-        .map(
-            failed ->
-                new Failure(
-                    null,
-                    failed.operation().text(),
-                    failed.operation() == Task.MONITOR && failed.intervalMs() == 0,
-                    context.nodeName(node),
-                    failed.describeError()));
+        .map(failed ->
+            new Failure(
+                null,
+                failed.operation().text(),
+                failed.operation() == Task.MONITOR && failed.intervalMs() == 0,
+                context.nodeName(node),
+                failed.describeError()));
   }
 
   /**
@@ -377,23 +372,20 @@ final class FactExplainer {
         .conclusions
         .sources(fact, HistorySummary.class)
         .filter(history -> history.failureResponse() == onFail)
-        .flatMap(
-            history ->
-                findFailure(history.resource(), history.node()).stream()
-                    .map(
-                        own ->
-                            new Failure(
-                                InstanceName.primitiveOf(history.resource()),
-                                own.task(),
-                                own.isProbe(),
-                                own.node(),
-                                own.error())))
+        .flatMap(history ->
+            findFailure(history.resource(), history.node()).stream()
+                .map(own ->
+                    new Failure(
+                        InstanceName.primitiveOf(history.resource()),
+                        own.task(),
+                        own.isProbe(),
+                        own.node(),
+                        own.error())))
         .findFirst()
-        .map(
-            failure ->
-                Task.STOP.matches(failure.task()) && onFail == OnFail.FENCE
-                    ? failure
-                    : failure.by("on-fail", onFail.name().toLowerCase(Locale.ROOT)));
+        .map(failure ->
+            Task.STOP.matches(failure.task()) && onFail == OnFail.FENCE
+                ? failure
+                : failure.by("on-fail", onFail.name().toLowerCase(Locale.ROOT)));
   }
 
   /** Returns the health attributes behind a score, as one note or none. */
@@ -402,10 +394,9 @@ final class FactExplainer {
         context
             .conclusions
             .sources(score, NodeHealth.class)
-            .flatMap(
-                health ->
-                    context.factsAbout(
-                        health.node(), HealthAttributeScore.class, HealthAttributeScore::node))
+            .flatMap(health ->
+                context.factsAbout(
+                    health.node(), HealthAttributeScore.class, HealthAttributeScore::node))
             .filter(part -> !part.score().equals(Score.ZERO))
             .flatMap(part -> context.conclusions.sources(part, NodeAttribute.class))
             .map(attribute -> attribute.name() + "=" + attribute.value())

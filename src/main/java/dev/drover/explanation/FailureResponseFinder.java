@@ -38,12 +38,11 @@ final class FailureResponseFinder {
     boolean namesOption =
         reason
             .all()
-            .anyMatch(
-                each ->
-                    each instanceof Reason.OwnRule
-                        || (each instanceof Configured configured
-                            && configured.options().stream()
-                                .anyMatch(option -> option.startsWith(OPTION))));
+            .anyMatch(each ->
+                each instanceof Reason.OwnRule
+                    || (each instanceof Configured configured
+                        && configured.options().stream()
+                            .anyMatch(option -> option.startsWith(OPTION))));
     if (failure == null || namesOption || Task.STOP.matches(failure.task())) {
       return reason;
     }
@@ -72,13 +71,12 @@ final class FailureResponseFinder {
         configuration.findResource(primitive.baseName()).stream()
             .flatMap(resource -> resource.operations().stream())
             .filter(operation -> operation.name().equals(task))
-            .map(
-                operation ->
-                    operation
-                        .attributes()
-                        .getOrDefault(
-                            OPTION,
-                            SettingSet.combine(operation.meta()).getOrDefault(OPTION, fallback)))
+            .map(operation ->
+                operation
+                    .attributes()
+                    .getOrDefault(
+                        OPTION,
+                        SettingSet.combine(operation.meta()).getOrDefault(OPTION, fallback)))
             .distinct()
             .toList();
     return values.size() > 1

@@ -142,17 +142,14 @@ final class FencingExplainer {
       return context.byOption(Condition.NO_QUORUM, "no-quorum-policy");
     }
     return facts.stream()
-        .flatMap(
-            fact ->
-                Stream.concat(
-                    context.facts.findFailureOnNode(fact, OnFail.FENCE).stream(),
-                    context
-                        .conclusions
-                        .sources(fact, LacksTicket.class)
-                        .map(
-                            ticket ->
-                                Relation.RAN_WITHOUT_TICKET.of(
-                                    ticket.resource(), ticket.ticket()))))
+        .flatMap(fact ->
+            Stream.concat(
+                context.facts.findFailureOnNode(fact, OnFail.FENCE).stream(),
+                context
+                    .conclusions
+                    .sources(fact, LacksTicket.class)
+                    .map(ticket ->
+                        Relation.RAN_WITHOUT_TICKET.of(ticket.resource(), ticket.ticket()))))
         .findFirst()
         .orElse(new Reason.Reported(node.name(), reported));
   }

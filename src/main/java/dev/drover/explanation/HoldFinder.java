@@ -27,9 +27,8 @@ final class HoldFinder {
   /** Returns the holds that keep a primitive in its role. */
   Stream<Stays> ofRole(String primitive) {
     return ofNode(primitive)
-        .filter(
-            hold ->
-                context.conclusions.lacks(primitive, RoleReleased.class, RoleReleased::resource));
+        .filter(hold ->
+            context.conclusions.lacks(primitive, RoleReleased.class, RoleReleased::resource));
   }
 
   /** Returns the holds that confine a stopped primitive to a node on which it cannot start. */

@@ -89,13 +89,11 @@ final class MoveExplainer {
   private Optional<Reason> findObstacle(List<ResourceAssessment> primitives, boolean isColocation) {
     NodeObstacleFinder obstacles = context.get().obstacles;
     return decision.assessment().findNode(node).stream()
-        .flatMap(
-            target ->
-                primitives.stream()
-                    .filter(
-                        each ->
-                            obstacles.findColocation(each.id(), target).isPresent() == isColocation)
-                    .flatMap(each -> obstacles.find(each.id(), target).stream()))
+        .flatMap(target ->
+            primitives.stream()
+                .filter(
+                    each -> obstacles.findColocation(each.id(), target).isPresent() == isColocation)
+                .flatMap(each -> obstacles.find(each.id(), target).stream()))
         .findFirst();
   }
 

@@ -47,10 +47,9 @@ final class NextAttemptFinder {
             .flatMap(this::findExpiry);
     return Stream.concat(retries, expiries)
         .min(Comparator.naturalOrder())
-        .map(
-            time ->
-                Remedies.awaitAttempt(
-                    primitive, Math.min(time, FactExplainer.LATEST_TIME) * 1000, context.style));
+        .map(time ->
+            Remedies.awaitAttempt(
+                primitive, Math.min(time, FactExplainer.LATEST_TIME) * 1000, context.style));
   }
 
   private Stream<Long> findExpiry(FailureTimeout timeout) {

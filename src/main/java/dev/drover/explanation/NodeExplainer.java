@@ -74,12 +74,11 @@ final class NodeExplainer {
     Stream<String> resources =
         runningOn(node)
             .limit(MAX_RESOURCES)
-            .map(
-                primitive ->
-                    Sentences.about(
-                        primitive.id(),
-                        context.placements.explainWithPast(primitive, node.name()),
-                        context.style));
+            .map(primitive ->
+                Sentences.about(
+                    primitive.id(),
+                    context.placements.explainWithPast(primitive, node.name()),
+                    context.style));
     return new SubjectExplanation(
         node.name(),
         Sentences.first(answer, context.style),
@@ -169,17 +168,15 @@ final class NodeExplainer {
     return context
         .obstacles
         .find(id, node)
-        .filter(
-            reason ->
-                context.isRunningSoon(primitive)
-                    || context.obstacles.findColocation(id, node).isEmpty())
+        .filter(reason ->
+            context.isRunningSoon(primitive)
+                || context.obstacles.findColocation(id, node).isEmpty())
         .map(reason -> Link.CANNOT_RUN.to(id, reason))
-        .or(
-            () ->
-                context
-                    .placedNode(id)
-                    .filter(placed -> context.isRunningSoon(primitive))
-                    .map(placed -> Relation.PLACED_ON.of(id, placed)))
+        .or(() ->
+            context
+                .placedNode(id)
+                .filter(placed -> context.isRunningSoon(primitive))
+                .map(placed -> Relation.PLACED_ON.of(id, placed)))
         .orElseGet(() -> Link.STOPPED.to(id, context.stopped.explain(primitive).reason()));
   }
 
@@ -188,9 +185,7 @@ final class NodeExplainer {
         .decision
         .assessment()
         .primitives()
-        .filter(
-            primitive ->
-                context.isPlacedOn(primitive.id(), node.name())
-                    && context.isRunningSoon(primitive));
+        .filter(primitive ->
+            context.isPlacedOn(primitive.id(), node.name()) && context.isRunningSoon(primitive));
   }
 }

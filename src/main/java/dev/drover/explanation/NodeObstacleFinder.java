@@ -202,9 +202,8 @@ final class NodeObstacleFinder {
 
   private boolean isNamedByLocation(String primitive, NodeAssessment node) {
     return context.namesInConstraints(primitive).stream()
-        .flatMap(
-            name ->
-                context.factsAbout(name, LocationPreference.class, LocationPreference::resource))
+        .flatMap(name ->
+            context.factsAbout(name, LocationPreference.class, LocationPreference::resource))
         .anyMatch(location -> location.node().equals(node.id()));
   }
 
@@ -212,10 +211,9 @@ final class NodeObstacleFinder {
     return context
         .applyingTo(primitive, DefaultNodeScore.class, DefaultNodeScore::resource)
         .findFirst()
-        .map(
-            score ->
-                new Noted(Topic.NOT_OPTED_IN.of(node.name()), List.of(context.facts.derive(score)))
-                    .citing(List.of(score)));
+        .map(score ->
+            new Noted(Topic.NOT_OPTED_IN.of(node.name()), List.of(context.facts.derive(score)))
+                .citing(List.of(score)));
   }
 
   /** Returns the terms that make the score of a node minus infinity. */
@@ -279,10 +277,9 @@ final class NodeObstacleFinder {
     return AppliedLocation.behind(cause, context)
         .map(location -> location.toBan(effect, node.name()).citing(List.of(cause)))
         .or(() -> findHeldResource(primitive, cause))
-        .orElseGet(
-            () ->
-                nameFailedMember(
-                    context.facts.explainBan(cause, effect, node.name()), primitive, cause));
+        .orElseGet(() ->
+            nameFailedMember(
+                context.facts.explainBan(cause, effect, node.name()), primitive, cause));
   }
 
   /** The failures of one member can ban a whole instance of a group. */
@@ -386,12 +383,11 @@ final class NodeObstacleFinder {
           sources.stream()
               .filter(term -> term.score().isMinusInfinity())
               .findFirst()
-              .map(
-                  term ->
-                      new Via(
-                          Link.DEPENDENT_BANNED,
-                          InstanceName.primitiveOf(term.resource()),
-                          explain(term.resource(), node, term)));
+              .map(term ->
+                  new Via(
+                      Link.DEPENDENT_BANNED,
+                      InstanceName.primitiveOf(term.resource()),
+                      explain(term.resource(), node, term)));
     }
     Via cause = further.filter(via -> !via.leadsTo(names)).orElse(null);
     String rule =
@@ -426,12 +422,11 @@ final class NodeObstacleFinder {
     Map<String, Reason> remaining = new LinkedHashMap<>(byNode);
     remaining
         .values()
-        .removeIf(
-            reason ->
-                reason instanceof Cited cited
-                    && !cited.facts().isEmpty()
-                    && context.citations.referencesOf(reason).isEmpty()
-                    && !(keepsEvents && matters(reason)));
+        .removeIf(reason ->
+            reason instanceof Cited cited
+                && !cited.facts().isEmpty()
+                && context.citations.referencesOf(reason).isEmpty()
+                && !(keepsEvents && matters(reason)));
     return new Each(
         remaining.isEmpty() ? byNode : remaining,
         context.past.findLeftNode(primitive, Role.STARTED));

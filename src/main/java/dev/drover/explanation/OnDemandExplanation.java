@@ -89,12 +89,9 @@ public final class OnDemandExplanation implements DecisionExplanation {
       known =
           state.status().nodes().stream()
               .filter(node -> node.attributes().containsKey(RestartsInPlace.ATTRIBUTE))
-              .map(
-                  node ->
-                      new StateReference(
-                          StateReference.Kind.NODE_ATTRIBUTE,
-                          node.name(),
-                          RestartsInPlace.ATTRIBUTE))
+              .map(node ->
+                  new StateReference(
+                      StateReference.Kind.NODE_ATTRIBUTE, node.name(), RestartsInPlace.ATTRIBUTE))
               .findFirst()
               .map(mark -> explainState(StateReferenceRemover.remove(state, mark)))
               .orElse(this);
@@ -156,20 +153,18 @@ public final class OnDemandExplanation implements DecisionExplanation {
     StoppedResourceExplainer stopped = context().stopped;
     Stream<Answer> ofParts =
         findInactive(name)
-            .flatMap(
-                primitive -> {
-                  Answer answer = stopped.answer(primitive);
-                  return stopped.findAll(primitive, answer.reason()).map(answer::because);
-                });
+            .flatMap(primitive -> {
+              Answer answer = stopped.answer(primitive);
+              return stopped.findAll(primitive, answer.reason()).map(answer::because);
+            });
     Stream<Answer> own =
         Stream.of(answer(name), answerNamingGroup(name))
             .flatMap(Optional::stream)
             .distinct()
-            .flatMap(
-                answer ->
-                    answer.reason() instanceof Arrived arrived
-                        ? Stream.of(answer, answer.because(arrived.reason()))
-                        : Stream.of(answer));
+            .flatMap(answer ->
+                answer.reason() instanceof Arrived arrived
+                    ? Stream.of(answer, answer.because(arrived.reason()))
+                    : Stream.of(answer));
     return Stream.concat(ofParts, own).flatMap(Sentences::inAllForms).distinct();
   }
 
@@ -292,12 +287,11 @@ public final class OnDemandExplanation implements DecisionExplanation {
   @Override
   public Optional<SubjectExplanation> explainWithProof(String name) {
     return explain(name)
-        .map(
-            found ->
-                found.goal() == SubjectExplanation.Effect.RUN_RESOURCES
-                    ? found
-                    : found.withProof(
-                        new ResourceExplainer(ofWholeCluster().context(), name).findProof()));
+        .map(found ->
+            found.goal() == SubjectExplanation.Effect.RUN_RESOURCES
+                ? found
+                : found.withProof(
+                    new ResourceExplainer(ofWholeCluster().context(), name).findProof()));
   }
 
   @Override
@@ -337,11 +331,10 @@ public final class OnDemandExplanation implements DecisionExplanation {
         .assessment()
         .findNode(name)
         .filter(node -> node.kind() != NodeKind.MEMBER)
-        .filter(
-            node ->
-                node.online()
-                    || node.uncleanReason() != null
-                    || known.past.findAbsence(name).isPresent())
+        .filter(node ->
+            node.online()
+                || node.uncleanReason() != null
+                || known.past.findAbsence(name).isPresent())
         .isPresent();
   }
 

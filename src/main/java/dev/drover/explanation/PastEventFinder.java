@@ -69,15 +69,12 @@ final class PastEventFinder {
   Optional<Reason> findAbsence(String node) {
     boolean wasShutDown =
         memory().locations().values().stream()
-            .anyMatch(
-                location ->
-                    (location.node().equals(node) && location.departure() == MoveCause.SHUTDOWN)
-                        || lastMove(location)
-                            .filter(
-                                move ->
-                                    move.source().equals(node)
-                                        && move.cause() == MoveCause.SHUTDOWN)
-                            .isPresent());
+            .anyMatch(location ->
+                (location.node().equals(node) && location.departure() == MoveCause.SHUTDOWN)
+                    || lastMove(location)
+                        .filter(move ->
+                            move.source().equals(node) && move.cause() == MoveCause.SHUTDOWN)
+                        .isPresent());
     return findFencing(node)
         .filter(fenced -> fenced.fencing().returnedAt() == null)
         .map(Reason.class::cast)
@@ -97,11 +94,10 @@ final class PastEventFinder {
   /** Returns the node that a primitive or its promoted role leaves or has left last, or "". */
   String findLeftNode(ResourceAssessment primitive, Role role) {
     return findLocation(primitive, role)
-        .flatMap(
-            location ->
-                location.departure() != null
-                    ? Optional.of(location.node())
-                    : lastMove(location).map(Move::source))
+        .flatMap(location ->
+            location.departure() != null
+                ? Optional.of(location.node())
+                : lastMove(location).map(Move::source))
         .or(() -> primitive.activeOn().stream().findFirst())
         .orElse("");
   }
@@ -124,14 +120,11 @@ final class PastEventFinder {
   Optional<Moved> findDeparture(ResourceAssessment primitive, Role role) {
     long now = context.trace.now().toEpochMilli();
     return findLocation(primitive, role)
-        .flatMap(
-            last ->
-                Optional.ofNullable(last.departure())
-                    .map(
-                        cause ->
-                            explain(
-                                new Move(now, last.node(), last.node(), cause, last.reason()),
-                                primitive)));
+        .flatMap(last ->
+            Optional.ofNullable(last.departure())
+                .map(cause ->
+                    explain(
+                        new Move(now, last.node(), last.node(), cause, last.reason()), primitive)));
   }
 
   /** Returns the resource that failed on a node before it drew a primitive away. */
@@ -139,15 +132,13 @@ final class PastEventFinder {
     Predicate<OperationRecord> failed =
         it -> FactExplainer.isFailure(it) && it.lastChange() * 1000 <= move.time();
     return context.nodeNamed(move.source()).stream()
-        .flatMap(
-            node ->
-                companionsOf(primitive).stream()
-                    .flatMap(
-                        each ->
-                            context
-                                .findLastOperation(each.id(), node.id(), failed)
-                                .map(failure -> Map.entry(each.baseName(), failure.lastChange()))
-                                .stream()))
+        .flatMap(node ->
+            companionsOf(primitive).stream()
+                .flatMap(each ->
+                    context
+                        .findLastOperation(each.id(), node.id(), failed)
+                        .map(failure -> Map.entry(each.baseName(), failure.lastChange()))
+                        .stream()))
         .max(Map.Entry.comparingByValue())
         .map(last -> Relation.FAILED_ON.of(last.getKey(), move.source()));
   }
@@ -247,13 +238,12 @@ final class PastEventFinder {
   /** Returns the last moves of a primitive or its promoted role, and a later restart. */
   Stream<Moved> findAll(ResourceAssessment primitive, Role role) {
     return findLocation(primitive, role).stream()
-        .flatMap(
-            location ->
-                Stream.concat(
-                    location.moves().stream()
-                        .skip(Math.max(0, location.moves().size() - MAX_LISTED_MOVES))
-                        .map(move -> explain(move, primitive)),
-                    findRestart(primitive, location).stream()));
+        .flatMap(location ->
+            Stream.concat(
+                location.moves().stream()
+                    .skip(Math.max(0, location.moves().size() - MAX_LISTED_MOVES))
+                    .map(move -> explain(move, primitive)),
+                findRestart(primitive, location).stream()));
   }
 
   /** A restart after a failure needs no memory, because the history has both. */
@@ -266,20 +256,18 @@ final class PastEventFinder {
             .findLastOperation(primitive.id(), node, OperationRecord::hasFailed)
             .filter(
                 failed -> failed.lastChange() >= location.since() / 1000 && failed.intervalMs() > 0)
-            .flatMap(
-                failed ->
-                    context.findLastOperation(
-                        primitive.id(),
-                        node,
-                        start ->
-                            start.operation() == activation
-                                && !start.hasFailed()
-                                && start.callId() > failed.callId()))
-            .map(
-                start ->
-                    new Moved(
-                        new Move(start.lastChange() * 1000, name, name, MoveCause.FAILURE),
-                        context.facts.findFailure(primitive.id(), node).orElseThrow()));
+            .flatMap(failed ->
+                context.findLastOperation(
+                    primitive.id(),
+                    node,
+                    start ->
+                        start.operation() == activation
+                            && !start.hasFailed()
+                            && start.callId() > failed.callId()))
+            .map(start ->
+                new Moved(
+                    new Move(start.lastChange() * 1000, name, name, MoveCause.FAILURE),
+                    context.facts.findFailure(primitive.id(), node).orElseThrow()));
     return Stream.concat(
             recovery.stream(),
             Stream.ofNullable(location.restart()).map(restart -> new Moved(restart, null)))
@@ -306,11 +294,10 @@ final class PastEventFinder {
   Reason addSince(
       Reason obstacles, ResourceAssessment primitive, Role role, String node, Set<String> others) {
     return findLocation(primitive, role)
-        .filter(
-            location ->
-                isUnrelatedLoss(obstacles, location, node)
-                    || others.stream()
-                        .anyMatch(other -> wasThereBeforeFencing(primitive, role, node, other)))
+        .filter(location ->
+            isUnrelatedLoss(obstacles, location, node)
+                || others.stream()
+                    .anyMatch(other -> wasThereBeforeFencing(primitive, role, node, other)))
         .<Reason>map(location -> new ThereSince(location.since(), obstacles))
         .orElse(obstacles);
   }

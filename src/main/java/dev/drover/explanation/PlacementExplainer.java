@@ -64,14 +64,12 @@ final class PlacementExplainer {
       return present;
     }
     return context.earlier.stream()
-        .filter(
-            decision ->
-                decision.transition().executedActions().stream()
-                    .anyMatch(
-                        action ->
-                            action.task() == Task.START
-                                && primitive.id().equals(action.resource())
-                                && node.equals(action.node())))
+        .filter(decision ->
+            decision.transition().executedActions().stream()
+                .anyMatch(action ->
+                    action.task() == Task.START
+                        && primitive.id().equals(action.resource())
+                        && node.equals(action.node())))
         .findFirst()
         .flatMap(start -> OnDemandExplanation.explainPlace(start, primitive.id(), node))
         .filter(origin -> !isOnlySticky(origin) && !origin.equals(present))
@@ -84,9 +82,8 @@ final class PlacementExplainer {
         && reason
             .find(Outscored.class)
             .map(Outscored::decisive)
-            .filter(
-                factors ->
-                    !factors.isEmpty() && factors.stream().allMatch(NodeScore.Factor::isStickiness))
+            .filter(factors ->
+                !factors.isEmpty() && factors.stream().allMatch(NodeScore.Factor::isStickiness))
             .isPresent();
   }
 
@@ -214,10 +211,9 @@ final class PlacementExplainer {
         others.stream().filter(other -> !own.containsKey(other.name())).toList();
     return follow(primitive, node, rest, explained)
         .filter(reason -> !reason.leadsTo(names))
-        .map(
-            reason ->
-                new Pair(
-                    context.obstacles.combine(primitive, own, true), Joint.AMONG_THE_REST, reason));
+        .map(reason ->
+            new Pair(
+                context.obstacles.combine(primitive, own, true), Joint.AMONG_THE_REST, reason));
   }
 
   private Optional<Reason> follow(
@@ -232,19 +228,18 @@ final class PlacementExplainer {
         .distinct()
         .flatMap(colocation -> explainPrimary(colocation, node, others, explained).stream())
         .findFirst()
-        .map(
-            primary -> {
-              boolean isByScore =
-                  primary
-                      .find(Outscored.class)
-                      .filter(scores -> primary.find(Each.class).isEmpty() || scores.leadsTo(names))
-                      .isPresent();
-              boolean isByOwnBan =
-                  primary.find(Each.class).filter(bans -> bans.leadsTo(names)).isPresent();
-              return isByScore && !isByOwnBan
-                  ? new Together(context.outermost(primitive).id(), primary)
-                  : primary;
-            });
+        .map(primary -> {
+          boolean isByScore =
+              primary
+                  .find(Outscored.class)
+                  .filter(scores -> primary.find(Each.class).isEmpty() || scores.leadsTo(names))
+                  .isPresent();
+          boolean isByOwnBan =
+              primary.find(Each.class).filter(bans -> bans.leadsTo(names)).isPresent();
+          return isByScore && !isByOwnBan
+              ? new Together(context.outermost(primitive).id(), primary)
+              : primary;
+        });
   }
 
   private static boolean isFollowing(Object cause, Set<String> names) {
@@ -268,21 +263,17 @@ final class PlacementExplainer {
     // named.
     return placedOn(colocation.primary(), node.name())
         .findFirst()
-        .flatMap(
-            primary ->
-                context.nextInChain(
-                    primary,
-                    explained.size(),
-                    member -> context.isPlacedOn(member.id(), node.name())))
+        .flatMap(primary ->
+            context.nextInChain(
+                primary, explained.size(), member -> context.isPlacedOn(member.id(), node.name())))
         .filter(primary -> !explained.contains(primary.id()))
-        .map(
-            primary -> {
-              Reason further = explain(primary, node, others, explained);
-              Reason plain = further instanceof Together together ? together.reason() : further;
-              return plain instanceof Via end && end.link() == Link.PRIMARY_THERE
-                  ? end
-                  : new Via(Link.PRIMARY_THERE, primary.id(), plain);
-            });
+        .map(primary -> {
+          Reason further = explain(primary, node, others, explained);
+          Reason plain = further instanceof Together together ? together.reason() : further;
+          return plain instanceof Via end && end.link() == Link.PRIMARY_THERE
+              ? end
+              : new Via(Link.PRIMARY_THERE, primary.id(), plain);
+        });
   }
 
   /** Returns whether a resource might be on another node if it could run there. */
@@ -349,9 +340,8 @@ final class PlacementExplainer {
     Optional<String> node = context.placedNode(primitive.id());
     return context
         .parentOf(primitive)
-        .filter(
-            group ->
-                node.isPresent() && group.kind() == ResourceKind.GROUP && followsMember(primitive))
+        .filter(group ->
+            node.isPresent() && group.kind() == ResourceKind.GROUP && followsMember(primitive))
         .map(group -> group.members().get(0))
         .filter(first -> context.placedNode(first.id()).equals(node))
         .orElse(primitive);
@@ -360,11 +350,10 @@ final class PlacementExplainer {
   private boolean followsMember(ResourceAssessment primitive) {
     return context.nodesFor(primitive).stream()
         .flatMap(node -> context.obstacles.bans(primitive.id(), node))
-        .anyMatch(
-            ban ->
-                ban.cause() instanceof Colocation colocation
-                    && colocation.id().startsWith("#")
-                    && colocation.dependent().equals(primitive.id()));
+        .anyMatch(ban ->
+            ban.cause() instanceof Colocation colocation
+                && colocation.id().startsWith("#")
+                && colocation.dependent().equals(primitive.id()));
   }
 
   /** Returns whether a primitive may run on a node, and its score there. */

@@ -65,16 +65,14 @@ final class PromotionExplainer {
         .allResources()
         .filter(each -> each.kind() == ResourceKind.CLONE && each.promotable())
         .filter(clone -> findPromotedNodes(clone, online).isEmpty())
-        .filter(
-            clone ->
-                clone
-                    .primitives()
-                    .anyMatch(
-                        each ->
-                            StoppedResourceExplainer.isActive(each, online)
-                                && !each.removed()
-                                && each.targetRole() != Role.STOPPED
-                                && each.targetRole() != Role.UNPROMOTED))
+        .filter(clone ->
+            clone
+                .primitives()
+                .anyMatch(each ->
+                    StoppedResourceExplainer.isActive(each, online)
+                        && !each.removed()
+                        && each.targetRole() != Role.STOPPED
+                        && each.targetRole() != Role.UNPROMOTED))
         .toList();
   }
 
@@ -270,10 +268,9 @@ final class PromotionExplainer {
     }
     excluded
         .keySet()
-        .removeIf(
-            node ->
-                !mightHaveWon(clone, node, chosen)
-                    || past.wasThereBeforeFencing(first, Role.PROMOTED, nodeName(chosen), node));
+        .removeIf(node ->
+            !mightHaveWon(clone, node, chosen)
+                || past.wasThereBeforeFencing(first, Role.PROMOTED, nodeName(chosen), node));
     Reason comparison = compare(chosen, runnerUp.get());
     return excluded.isEmpty()
         ? comparison
@@ -295,9 +292,8 @@ final class PromotionExplainer {
     return candidates(clone).stream()
         .filter(other -> (isMoved || lacksScore) && isWithoutScore(excluded.get(nodeName(other))))
         .findFirst()
-        .map(
-            other ->
-                isMoved ? Topic.PROMOTED_BY_OPERATOR.of(nodeName(chosen)) : compare(chosen, other));
+        .map(other ->
+            isMoved ? Topic.PROMOTED_BY_OPERATOR.of(nodeName(chosen)) : compare(chosen, other));
   }
 
   private static boolean isWithoutScore(@Nullable Reason obstacle) {
@@ -479,13 +475,12 @@ final class PromotionExplainer {
     return context
         .findPromotableClone(name)
         .filter(clone -> !isPromotedSoon(clone))
-        .map(
-            clone ->
-                StopReason.stopped(
-                    explained.contains(clone.id())
-                            || clone.primitives().anyMatch(each -> explained.contains(each.id()))
-                        ? Condition.CYCLE
-                        : Link.NOT_PROMOTED.to(name, explainMissing(clone, explained).reason())));
+        .map(clone ->
+            StopReason.stopped(
+                explained.contains(clone.id())
+                        || clone.primitives().anyMatch(each -> explained.contains(each.id()))
+                    ? Condition.CYCLE
+                    : Link.NOT_PROMOTED.to(name, explainMissing(clone, explained).reason())));
   }
 
   /** Adds to the suitability of a node whether the instance there can be promoted. */
@@ -493,20 +488,18 @@ final class PromotionExplainer {
     return candidates(clone).stream()
         .filter(each -> nodeName(each).equals(node.node()))
         .findFirst()
-        .map(
-            candidate ->
-                new NodeSuitability(
-                    node.node(),
-                    node.obstacle(),
-                    node.score(),
-                    node.parts(),
-                    candidate.score(),
-                    Sentences.rows(
-                        context.scores.promotionScore(candidate), List.of(), context.style),
-                    obstacles()
-                        .find(clone, candidate)
-                        .map(reason -> Sentences.clause(reason, context.style))
-                        .orElse(null)))
+        .map(candidate ->
+            new NodeSuitability(
+                node.node(),
+                node.obstacle(),
+                node.score(),
+                node.parts(),
+                candidate.score(),
+                Sentences.rows(context.scores.promotionScore(candidate), List.of(), context.style),
+                obstacles()
+                    .find(clone, candidate)
+                    .map(reason -> Sentences.clause(reason, context.style))
+                    .orElse(null)))
         .orElse(node);
   }
 }

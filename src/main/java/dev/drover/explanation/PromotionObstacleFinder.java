@@ -71,19 +71,16 @@ final class PromotionObstacleFinder {
         .map(ResourceAssessment::baseName)
         .filter(name -> hasTerm(candidate, IneligibilityAttribute.of(name)))
         .findFirst()
-        .map(
-            name ->
-                Relation.NOT_ELIGIBLE
-                    .of(node, IneligibilityAttribute.of(name))
-                    .advising(findRemedyForMark(clone, name, candidate)));
+        .map(name ->
+            Relation.NOT_ELIGIBLE
+                .of(node, IneligibilityAttribute.of(name))
+                .advising(findRemedyForMark(clone, name, candidate)));
   }
 
   private static boolean hasTerm(Candidate candidate, String reason) {
     return candidate.terms().stream()
-        .anyMatch(
-            term ->
-                term.cause() instanceof PromotionScoreOnNode score
-                    && score.reason().equals(reason));
+        .anyMatch(term ->
+            term.cause() instanceof PromotionScoreOnNode score && score.reason().equals(reason));
   }
 
   private Remedy findRemedyForMark(
@@ -107,11 +104,9 @@ final class PromotionObstacleFinder {
     return instance
         .primitives()
         .filter(member -> context.placedNode(member.id()).isEmpty())
-        .flatMap(
-            member ->
-                context.obstacles.find(member.id(), node).stream()
-                    .<Reason>map(
-                        reason -> new MemberBanned(member.baseName(), node.name(), reason)))
+        .flatMap(member ->
+            context.obstacles.find(member.id(), node).stream()
+                .<Reason>map(reason -> new MemberBanned(member.baseName(), node.name(), reason)))
         .findFirst();
   }
 
@@ -133,16 +128,15 @@ final class PromotionObstacleFinder {
   private Optional<Reason> findRule(ResourceAssessment instance) {
     return instance
         .primitives()
-        .flatMap(
-            each ->
-                Stream.of(
-                    context.holds.ofRole(each.id()),
-                    context.applyingTo(each.id(), RoleLimit.class, RoleLimit::resource),
-                    context
-                        .applyingTo(each.id(), Frozen.class, Frozen::resource)
-                        .filter(frozen -> each.role() != Role.PROMOTED),
-                    context.applyingTo(
-                        each.id(), PromotionNotAllowed.class, PromotionNotAllowed::resource)))
+        .flatMap(each ->
+            Stream.of(
+                context.holds.ofRole(each.id()),
+                context.applyingTo(each.id(), RoleLimit.class, RoleLimit::resource),
+                context
+                    .applyingTo(each.id(), Frozen.class, Frozen::resource)
+                    .filter(frozen -> each.role() != Role.PROMOTED),
+                context.applyingTo(
+                    each.id(), PromotionNotAllowed.class, PromotionNotAllowed::resource)))
         .<Object>flatMap(found -> found)
         .findFirst()
         .map(context.facts::explain);

@@ -78,13 +78,12 @@ final class RelatedRuleFinder {
   private static Stream<String> rulesIn(Reason reason) {
     return reason
         .all()
-        .flatMap(
-            each ->
-                each instanceof OwnRule own
-                    ? Stream.of(own.rule())
-                    : decisiveFactors(each)
-                        .filter(factor -> factor.origin() == Origin.OWN_RULE)
-                        .map(Factor::name));
+        .flatMap(each ->
+            each instanceof OwnRule own
+                ? Stream.of(own.rule())
+                : decisiveFactors(each)
+                    .filter(factor -> factor.origin() == Origin.OWN_RULE)
+                    .map(Factor::name));
   }
 
   private static Stream<Factor> decisiveFactors(Reason reason) {

@@ -77,10 +77,9 @@ final class ResourceExplainer {
         !stopped.contains(main)
             && primitives.stream().anyMatch(each -> context.placedNode(each.id()).isPresent())
             && primitives.stream()
-                .noneMatch(
-                    each ->
-                        context.withAncestors(each.id()).contains(name)
-                            && !name.equals(context.outermost(each).id()));
+                .noneMatch(each ->
+                    context.withAncestors(each.id()).contains(name)
+                        && !name.equals(context.outermost(each).id()));
     this.promotable =
         context
             .findPromotableClone(name)
@@ -153,11 +152,8 @@ final class ResourceExplainer {
     boolean runsTogether =
         answer.state() == State.RUNS
             && primitives.stream()
-                .allMatch(
-                    each ->
-                        each.managed()
-                            && !each.failed()
-                            && each.activeOn().equals(main.activeOn()));
+                .allMatch(each ->
+                    each.managed() && !each.failed() && each.activeOn().equals(main.activeOn()));
     String subject =
         runsTogether ? name : SubjectExplanation.describeMember(answer.subject(), name);
     return new Answer(
@@ -217,12 +213,11 @@ final class ResourceExplainer {
         findAdvice(answer, changes),
         assessNodes(
             promotable
-                .flatMap(
-                    clone ->
-                        clone
-                            .primitives()
-                            .filter(primitives::contains)
-                            .min(Comparator.comparing(each -> !isSpare(each))))
+                .flatMap(clone ->
+                    clone
+                        .primitives()
+                        .filter(primitives::contains)
+                        .min(Comparator.comparing(each -> !isSpare(each))))
                 .orElse(main)),
         withTrials
             ? new CitationFilter(context)
@@ -353,10 +348,9 @@ final class ResourceExplainer {
     boolean isFailure =
         obstacle
             .all()
-            .anyMatch(
-                each ->
-                    each instanceof Reason.FailureCount
-                        || (each instanceof Reason.Failure failure && failure.resource() == null));
+            .anyMatch(each ->
+                each instanceof Reason.FailureCount
+                    || (each instanceof Reason.Failure failure && failure.resource() == null));
     if (!isFailure || obstacle.find(Reason.Via.class).isPresent()) {
       return obstacle;
     }
@@ -394,11 +388,10 @@ final class ResourceExplainer {
         .filter(each -> each.role() == Role.PROMOTED && each.score().isNegative())
         .map(each -> AppliedLocation.of(each, context))
         .filter(ban -> constraints.contains(ban.id()))
-        .map(
-            ban ->
-                ban.isMadeByDrbd()
-                    ? RemedyKind.AWAIT_DRBD.of(ban.id())
-                    : RemedyKind.CHECK_DATA.of(ban.id()))
+        .map(ban ->
+            ban.isMadeByDrbd()
+                ? RemedyKind.AWAIT_DRBD.of(ban.id())
+                : RemedyKind.CHECK_DATA.of(ban.id()))
         .distinct();
   }
 
@@ -463,10 +456,9 @@ final class ResourceExplainer {
     }
     Optional<ResourceAssessment> clone = context.findPromotableClone(primitive.id());
     return context.nodesFor(primitive).stream()
-        .map(
-            node ->
-                context.placements.assessNode(
-                    instancesByNode.getOrDefault(node.name(), primitive), node))
+        .map(node ->
+            context.placements.assessNode(
+                instancesByNode.getOrDefault(node.name(), primitive), node))
         .map(node -> clone.map(found -> context.promotions.addPromotion(found, node)).orElse(node))
         .toList();
   }

@@ -118,12 +118,11 @@ final class Restrictions {
 
   private void addOptions(String owner, List<SettingSet> sets, boolean isOwn) {
     new TreeMap<>(SettingSet.combine(sets))
-        .forEach(
-            (option, value) -> {
-              if (restricts(option, value, isOwn)) {
-                add(Kind.RESOURCE_OPTION, owner, option);
-              }
-            });
+        .forEach((option, value) -> {
+          if (restricts(option, value, isOwn)) {
+            add(Kind.RESOURCE_OPTION, owner, option);
+          }
+        });
   }
 
   private static boolean restricts(String option, String value, boolean isOwn) {

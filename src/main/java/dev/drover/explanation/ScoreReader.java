@@ -253,10 +253,9 @@ final class ScoreReader {
             .map(each -> PromotionScoreAttribute.of(each.unique() ? each.id() : each.baseName()))
             .toList();
     return names.stream()
-        .filter(
-            name ->
-                context.trace.nodes().entries().stream()
-                    .anyMatch(node -> node.attributes().containsKey(name)))
+        .filter(name ->
+            context.trace.nodes().entries().stream()
+                .anyMatch(node -> node.attributes().containsKey(name)))
         .findFirst()
         .orElse(names.get(0));
   }

@@ -145,10 +145,9 @@ final class StateReferenceRemover {
   private ClusterState withoutConstraint(String id) {
     List<LocationConstraint> locations =
         configuration.locations().stream()
-            .filter(
-                constraint ->
-                    !constraint.id().equals(id)
-                        && constraint.rules().stream().noneMatch(rule -> rule.id().equals(id)))
+            .filter(constraint ->
+                !constraint.id().equals(id)
+                    && constraint.rules().stream().noneMatch(rule -> rule.id().equals(id)))
             .toList();
     List<ColocationConstraint> colocations =
         configuration.colocations().stream()

@@ -211,18 +211,14 @@ final class StoppedResourceExplainer {
       return StopReason.stopped(Condition.CYCLE);
     }
     return findLostNode(primitive)
-        .or(
-            () ->
-                Optional.ofNullable(primitive.pendingNode())
-                    .filter(node -> primitive.isStarting())
-                    .map(node -> StopReason.starting(Topic.START_PENDING.of(node))))
-        .or(
-            () ->
-                findRule(primitive)
-                    .map(
-                        rule ->
-                            StopReason.stopped(
-                                primitive.removed() ? explainRemoved(primitive) : rule)))
+        .or(() ->
+            Optional.ofNullable(primitive.pendingNode())
+                .filter(node -> primitive.isStarting())
+                .map(node -> StopReason.starting(Topic.START_PENDING.of(node))))
+        .or(() ->
+            findRule(primitive)
+                .map(rule ->
+                    StopReason.stopped(primitive.removed() ? explainRemoved(primitive) : rule)))
         .or(() -> findMissingNode(primitive, explained))
         .orElseGet(() -> context.blocked.explainStart(primitive, explained));
   }
@@ -289,11 +285,10 @@ final class StoppedResourceExplainer {
             context.holds.ofUnplaced(id).filter(stays -> primitive.activeOn().isEmpty()))
         .<Object>flatMap(found -> found)
         .findFirst()
-        .map(
-            fact ->
-                fact instanceof Stays
-                    ? context.past.addStop(context.facts.explain(fact), primitive)
-                    : context.facts.explain(fact))
+        .map(fact ->
+            fact instanceof Stays
+                ? context.past.addStop(context.facts.explain(fact), primitive)
+                : context.facts.explain(fact))
         .map(reason -> context.responses.addTo(reason, primitive));
   }
 
@@ -319,9 +314,8 @@ final class StoppedResourceExplainer {
         context.decision.assessment().nodes().stream()
             .filter(context::isUsable)
             .flatMap(node -> context.obstacles.findColocation(primitive.id(), node).stream())
-            .filter(
-                colocation ->
-                    colocation.score().isPositive() && names.contains(colocation.dependent()))
+            .filter(colocation ->
+                colocation.score().isPositive() && names.contains(colocation.dependent()))
             .distinct()
             .toList();
     for (Colocation need : needs) {
@@ -337,16 +331,13 @@ final class StoppedResourceExplainer {
     return needs.stream()
         .flatMap(need -> context.promotions.findMissingPrimary(need, explained).stream())
         .findFirst()
-        .or(
-            () ->
-                explainNodes(primitive, true)
-                    .map(found -> preferBlocker(found, primitive, explained)))
+        .or(() ->
+            explainNodes(primitive, true).map(found -> preferBlocker(found, primitive, explained)))
         .or(() -> context.blocked.findBlocker(primitive, Role.STARTED, explained))
-        .or(
-            () ->
-                Optional.ofNullable(context.decision.placements().get(primitive.id()))
-                    .map(ResourcePlacement::reason)
-                    .map(reason -> StopReason.stopped(Topic.QUOTED.of(reason))));
+        .or(() ->
+            Optional.ofNullable(context.decision.placements().get(primitive.id()))
+                .map(ResourcePlacement::reason)
+                .map(reason -> StopReason.stopped(Topic.QUOTED.of(reason))));
   }
 
   /** A member whose failures have banned its whole group is the cause itself. */
@@ -355,11 +346,10 @@ final class StoppedResourceExplainer {
         byPrimary
             .reason()
             .all()
-            .anyMatch(
-                each ->
-                    each instanceof Via via
-                        && via.link() == Link.MEMBER_BANNED
-                        && via.name().equals(primitive.baseName()));
+            .anyMatch(each ->
+                each instanceof Via via
+                    && via.link() == Link.MEMBER_BANNED
+                    && via.name().equals(primitive.baseName()));
     return isCause
         ? explainNodes(primitive, true).map(StopReason::stopped).orElse(byPrimary)
         : byPrimary;
@@ -372,9 +362,8 @@ final class StoppedResourceExplainer {
       Reason obstacles, ResourceAssessment primitive, Set<String> explained) {
     return obstacles
         .find(Shortage.class)
-        .flatMap(
-            shortage ->
-                context.blocked.findBlocker(primitive, Role.STARTED, new HashSet<>(explained)))
+        .flatMap(shortage ->
+            context.blocked.findBlocker(primitive, Role.STARTED, new HashSet<>(explained)))
         .filter(blocker -> !blocker.isStarting())
         .orElse(StopReason.stopped(obstacles));
   }
@@ -393,12 +382,8 @@ final class StoppedResourceExplainer {
     boolean isBannedBesideGroup =
         parts.stream()
             .flatMap(part -> context.placedNode(part.id()).flatMap(context::nodeNamed).stream())
-            .allMatch(
-                node ->
-                    context
-                        .obstacles
-                        .findColocation(dependent.id(), node)
-                        .equals(Optional.of(need)));
+            .allMatch(node ->
+                context.obstacles.findColocation(dependent.id(), node).equals(Optional.of(need)));
     if (!isBannedBesideGroup) {
       return Optional.empty();
     }

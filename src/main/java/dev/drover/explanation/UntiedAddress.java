@@ -19,20 +19,15 @@ final class UntiedAddress {
   static Optional<Remedy> findAdvice(String primitive, Configuration configuration) {
     return configuration.resources().stream()
         .filter(service -> namesIn(service).contains(primitive) && hasOnlyAddresses(service))
-        .filter(
-            service ->
-                configuration.colocations().stream().noneMatch(each -> mentions(each, service)))
-        .flatMap(
-            service ->
-                configuration.orders().stream()
-                    .filter(order -> Task.PROMOTE.matches(order.firstAction()))
-                    .filter(
-                        order ->
-                            namesIn(service).stream().anyMatch(name -> name.equals(order.then())))
-                    .map(
-                        order ->
-                            RemedyKind.TIE_TO_PROMOTED.of(
-                                service.id(), String.valueOf(order.first()))))
+        .filter(service ->
+            configuration.colocations().stream().noneMatch(each -> mentions(each, service)))
+        .flatMap(service ->
+            configuration.orders().stream()
+                .filter(order -> Task.PROMOTE.matches(order.firstAction()))
+                .filter(
+                    order -> namesIn(service).stream().anyMatch(name -> name.equals(order.then())))
+                .map(order ->
+                    RemedyKind.TIE_TO_PROMOTED.of(service.id(), String.valueOf(order.first()))))
         .findFirst();
   }
 
@@ -43,19 +38,17 @@ final class UntiedAddress {
   private static boolean hasOnlyAddresses(ResourceConfig service) {
     return service
         .selfAndDescendants()
-        .allMatch(
-            part -> {
-              AgentId agent = part.agent();
-              return agent == null || AgentTrait.ADDRESS.appliesTo(agent);
-            });
+        .allMatch(part -> {
+          AgentId agent = part.agent();
+          return agent == null || AgentTrait.ADDRESS.appliesTo(agent);
+        });
   }
 
   private static boolean mentions(ColocationConstraint colocation, ResourceConfig service) {
     return namesIn(service).stream()
-        .anyMatch(
-            name ->
-                name.equals(colocation.dependent())
-                    || name.equals(colocation.primary())
-                    || colocation.sets().stream().anyMatch(set -> set.resources().contains(name)));
+        .anyMatch(name ->
+            name.equals(colocation.dependent())
+                || name.equals(colocation.primary())
+                || colocation.sets().stream().anyMatch(set -> set.resources().contains(name)));
   }
 }

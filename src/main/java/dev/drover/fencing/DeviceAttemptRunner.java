@@ -146,13 +146,12 @@ final class DeviceAttemptRunner {
   private CompletableFuture<Void> turnOn(FencingDevice device) {
     return runner
         .run(device, FenceAgentAction.ON, request.node(), timeoutOf(device))
-        .thenAccept(
-            result -> {
-              if (!result.hasSucceeded()) {
-                String reason = "`%s`: %s".formatted(device.id(), result.reason());
-                permit.gate().orElseThrow().turningOnFailed(reason);
-              }
-            });
+        .thenAccept(result -> {
+          if (!result.hasSucceeded()) {
+            String reason = "`%s`: %s".formatted(device.id(), result.reason());
+            permit.gate().orElseThrow().turningOnFailed(reason);
+          }
+        });
   }
 
   /** The parts of a reboot that a gate has split keep its timeout, unless they have their own. */
@@ -195,11 +194,10 @@ final class DeviceAttemptRunner {
     return runner
         .metadata(device)
         .<@Nullable FenceAgentMetadata>thenApply(metadata -> metadata)
-        .exceptionally(
-            failure -> {
-              recordSkipped(device.id(), action, DeviceRunner.describeFailure(failure));
-              return null;
-            });
+        .exceptionally(failure -> {
+          recordSkipped(device.id(), action, DeviceRunner.describeFailure(failure));
+          return null;
+        });
   }
 
   /** Returns the capabilities that the device's agent declares. The future never fails. */
@@ -238,24 +236,22 @@ final class DeviceAttemptRunner {
             : CompletableFuture.completedFuture(findObstacle(null));
     FencingDevice called = hasGate() ? device.withoutDelayOfAgent() : device;
     return delay
-        .thenCompose(
-            obstacle ->
-                obstacle.isEmpty() ? passGate() : CompletableFuture.completedFuture(obstacle))
-        .thenCompose(
-            obstacle -> {
-              if (obstacle.isPresent()) {
-                recordSkipped(device.id(), action, obstacle.get());
-                return CompletableFuture.completedFuture(false);
-              }
-              DeviceRunner.Control control =
-                  new DeviceRunner.Control(
-                      () -> permitCall(action),
-                      () -> !(isUnwanted && action.isFencing()) && permitCall(action),
-                      interruptionOf(device, action).acceptEither(deadline(), either -> {}));
-              return runner
-                  .run(called, action, request.node(), timeoutOf(device), control)
-                  .thenApply(result -> recordResult(device, action, result, startTime));
-            });
+        .thenCompose(obstacle ->
+            obstacle.isEmpty() ? passGate() : CompletableFuture.completedFuture(obstacle))
+        .thenCompose(obstacle -> {
+          if (obstacle.isPresent()) {
+            recordSkipped(device.id(), action, obstacle.get());
+            return CompletableFuture.completedFuture(false);
+          }
+          DeviceRunner.Control control =
+              new DeviceRunner.Control(
+                  () -> permitCall(action),
+                  () -> !(isUnwanted && action.isFencing()) && permitCall(action),
+                  interruptionOf(device, action).acceptEither(deadline(), either -> {}));
+          return runner
+              .run(called, action, request.node(), timeoutOf(device), control)
+              .thenApply(result -> recordResult(device, action, result, startTime));
+        });
   }
 
   /** Waits before the first device of a level. Returns why it must not be called, if so. */
@@ -350,13 +346,12 @@ final class DeviceAttemptRunner {
             permit.hasHeadStart(),
             this::isWaiting)
         .start()
-        .thenApply(
-            outcome -> {
-              if (outcome.isShortened()) {
-                isDelayShortened = true;
-              }
-              return findObstacle(outcome.silence());
-            });
+        .thenApply(outcome -> {
+          if (outcome.isShortened()) {
+            isDelayShortened = true;
+          }
+          return findObstacle(outcome.silence());
+        });
   }
 
   private synchronized Optional<String> findObstacle(@Nullable String silence) {

@@ -145,9 +145,8 @@ public final class FencingExecutor {
     CompletableFuture<FencingResult> result = runningRequest.result().copy();
     CompletableFuture.completedFuture(procedure)
         .thenCompose(FencingProcedure::execute)
-        .whenComplete(
-            (certainty, failure) ->
-                complete(runningRequest, createResult(runningRequest, certainty, failure)));
+        .whenComplete((certainty, failure) ->
+            complete(runningRequest, createResult(runningRequest, certainty, failure)));
     return result;
   }
 
@@ -224,14 +223,12 @@ public final class FencingExecutor {
     Predicate<String> fences =
         id -> current.findDevice(id).filter(device -> !device.kind().onlyObserves()).isPresent();
     return CompletableFuture.allOf(lookups.values().toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            ended ->
-                levels.isEmpty()
-                    ? lookups.keySet().stream().anyMatch(suits.and(fences))
-                    : levels.stream()
-                        .anyMatch(
-                            level ->
-                                level.stream().anyMatch(fences) && level.stream().allMatch(suits)));
+        .thenApply(ended ->
+            levels.isEmpty()
+                ? lookups.keySet().stream().anyMatch(suits.and(fences))
+                : levels.stream()
+                    .anyMatch(level ->
+                        level.stream().anyMatch(fences) && level.stream().allMatch(suits)));
   }
 
   private CompletableFuture<Boolean> suitsPowerLevel(
@@ -255,12 +252,11 @@ public final class FencingExecutor {
   public FencingHistoryEntry confirm(String node, String confirmedBy) {
     List<RunningRequest> confirmedRequests = fencingRequestsFor(node);
     FencingHistoryEntry entry = history.nodeConfirmed(node, confirmedBy);
-    confirmedRequests.forEach(
-        runningRequest ->
-            complete(
-                runningRequest,
-                createResult(
-                    runningRequest, Certainty.CONFIRMED, "confirmed by `" + confirmedBy + "`")));
+    confirmedRequests.forEach(runningRequest ->
+        complete(
+            runningRequest,
+            createResult(
+                runningRequest, Certainty.CONFIRMED, "confirmed by `" + confirmedBy + "`")));
     return entry;
   }
 

@@ -54,9 +54,8 @@ final class FencingProcedure {
   /** Carries out the request. */
   CompletableFuture<Certainty> execute() {
     return runDevices()
-        .thenCompose(
-            succeeded ->
-                succeeded ? findCertainty() : CompletableFuture.completedFuture(Certainty.FAILED));
+        .thenCompose(succeeded ->
+            succeeded ? findCertainty() : CompletableFuture.completedFuture(Certainty.FAILED));
   }
 
   private CompletableFuture<Certainty> findCertainty() {
@@ -111,12 +110,11 @@ final class FencingProcedure {
   private void expectIfAllCanFence(List<CheckedDevice> level) {
     var unused =
         allSucceed(level, each -> each.checkResult().thenApply(CheckResult::canFence))
-            .thenAccept(
-                canAllFence -> {
-                  if (canAllFence) {
-                    attempts.expectLevel(level.stream().map(CheckedDevice::device).toList());
-                  }
-                });
+            .thenAccept(canAllFence -> {
+              if (canAllFence) {
+                attempts.expectLevel(level.stream().map(CheckedDevice::device).toList());
+              }
+            });
   }
 
   private CompletableFuture<Boolean> tryLevel(List<String> level) {
@@ -135,9 +133,8 @@ final class FencingProcedure {
     }
     // No device of the level is used if one of them cannot fence the node.
     return allSucceed(checkDevices(devices), this::canFence)
-        .thenCompose(
-            canAllFence ->
-                canAllFence ? runTogether(devices) : CompletableFuture.completedFuture(false));
+        .thenCompose(canAllFence ->
+            canAllFence ? runTogether(devices) : CompletableFuture.completedFuture(false));
   }
 
   private CompletableFuture<Boolean> runTogether(List<FencingDevice> devices) {
@@ -168,11 +165,10 @@ final class FencingProcedure {
         candidates,
         candidate ->
             canFence(candidate)
-                .thenCompose(
-                    canFence ->
-                        canFence
-                            ? runTogether(List.of(candidate.device()))
-                            : CompletableFuture.completedFuture(false)));
+                .thenCompose(canFence ->
+                    canFence
+                        ? runTogether(List.of(candidate.device()))
+                        : CompletableFuture.completedFuture(false)));
   }
 
   private CompletableFuture<Boolean> runSingleDevice(FencingDevice device) {
@@ -182,15 +178,14 @@ final class FencingProcedure {
     }
     return attempts
         .metadata(device, request.action())
-        .thenCompose(
-            metadata -> {
-              if (metadata == null) {
-                return CompletableFuture.completedFuture(false);
-              }
-              return metadata.supports(FenceAgentAction.REBOOT) && !splitsReboot(device, metadata)
-                  ? runDevice(device)
-                  : new PowerCycle(attempts).run(List.of(device));
-            });
+        .thenCompose(metadata -> {
+          if (metadata == null) {
+            return CompletableFuture.completedFuture(false);
+          }
+          return metadata.supports(FenceAgentAction.REBOOT) && !splitsReboot(device, metadata)
+              ? runDevice(device)
+              : new PowerCycle(attempts).run(List.of(device));
+        });
   }
 
   /** A slot is too short for a whole reboot. */
@@ -208,20 +203,19 @@ final class FencingProcedure {
     }
     return attempts
         .metadata(device, request.action())
-        .thenCompose(
-            metadata -> {
-              if (metadata != null && !metadata.unfencesOwnMachine()) {
-                return attempts.runDevice(device, request.action());
-              }
-              if (metadata != null) {
-                attempts.recordSkipped(
-                    device.id(),
-                    request.action(),
-                    "its agent unfences only the machine that runs it, so %s must be a reachable member"
-                        .formatted(request.node()));
-              }
-              return CompletableFuture.completedFuture(false);
-            });
+        .thenCompose(metadata -> {
+          if (metadata != null && !metadata.unfencesOwnMachine()) {
+            return attempts.runDevice(device, request.action());
+          }
+          if (metadata != null) {
+            attempts.recordSkipped(
+                device.id(),
+                request.action(),
+                "its agent unfences only the machine that runs it, so %s must be a reachable member"
+                    .formatted(request.node()));
+          }
+          return CompletableFuture.completedFuture(false);
+        });
   }
 
   /** Checks all devices at the same time, so that the delays of slow ones do not add up. */
@@ -240,14 +234,12 @@ final class FencingProcedure {
   private CompletableFuture<Boolean> canFence(CheckedDevice candidate) {
     return candidate
         .checkResult()
-        .thenApply(
-            checkResult -> {
-              if (!checkResult.canFence()) {
-                attempts.recordSkipped(
-                    candidate.device().id(), request.action(), checkResult.reason());
-              }
-              return checkResult.canFence();
-            });
+        .thenApply(checkResult -> {
+          if (!checkResult.canFence()) {
+            attempts.recordSkipped(candidate.device().id(), request.action(), checkResult.reason());
+          }
+          return checkResult.canFence();
+        });
   }
 
   /**
@@ -294,11 +286,10 @@ final class FencingProcedure {
     /** Fences the node. Returns true if all devices are off. */
     CompletableFuture<Boolean> run(List<FencingDevice> devices) {
       return allSucceed(devices, device -> attempts.runDevice(device, FenceAgentAction.OFF))
-          .thenCompose(
-              areAllOff ->
-                  areAllOff
-                      ? loadCapabilities(devices).thenCompose(this::turnOn)
-                      : CompletableFuture.completedFuture(false));
+          .thenCompose(areAllOff ->
+              areAllOff
+                  ? loadCapabilities(devices).thenCompose(this::turnOn)
+                  : CompletableFuture.completedFuture(false));
     }
 
     private CompletableFuture<Boolean> turnOn(List<DeviceWithCapabilities> devices) {
@@ -307,9 +298,8 @@ final class FencingProcedure {
       }
       List<FencingDevice> devicesToTurnOn =
           devices.stream()
-              .filter(
-                  each ->
-                      each.capabilities().canTurnOn() && !each.capabilities().requiresUnfencing())
+              .filter(each ->
+                  each.capabilities().canTurnOn() && !each.capabilities().requiresUnfencing())
               .map(DeviceWithCapabilities::device)
               .toList();
       if (attempts.hasGate()) {
@@ -357,10 +347,9 @@ final class FencingProcedure {
       return CompletableFuture.completedFuture(!stopAt);
     }
     return step.apply(remaining.next())
-        .thenCompose(
-            succeeded ->
-                succeeded == stopAt
-                    ? CompletableFuture.completedFuture(stopAt)
-                    : runUntil(stopAt, remaining, step));
+        .thenCompose(succeeded ->
+            succeeded == stopAt
+                ? CompletableFuture.completedFuture(stopAt)
+                : runUntil(stopAt, remaining, step));
   }
 }

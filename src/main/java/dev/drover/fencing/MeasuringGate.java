@@ -41,28 +41,25 @@ public final class MeasuringGate implements LevelGate {
   public CompletableFuture<Admission> admit(List<FencingDevice> level) {
     return askStatus(level)
         // The device's monitor may have been due just then.
-        .thenCompose(
-            kind ->
-                kind == PowerAnswer.Kind.INTERRUPTED
-                    ? askStatus(level)
-                    : CompletableFuture.completedFuture(kind))
-        .thenApply(
-            kind -> {
-              status = kind;
-              admittedAt = timer.now();
-              return Admission.unlimited();
-            });
+        .thenCompose(kind ->
+            kind == PowerAnswer.Kind.INTERRUPTED
+                ? askStatus(level)
+                : CompletableFuture.completedFuture(kind))
+        .thenApply(kind -> {
+          status = kind;
+          admittedAt = timer.now();
+          return Admission.unlimited();
+        });
   }
 
   private CompletableFuture<PowerAnswer.Kind> askStatus(List<FencingDevice> level) {
     Duration askedAt = timer.now();
     return queries
         .askStatus(level, node)
-        .thenApply(
-            answer -> {
-              statusTime = timer.now().minus(askedAt);
-              return answer.kind();
-            });
+        .thenApply(answer -> {
+          statusTime = timer.now().minus(askedAt);
+          return answer.kind();
+        });
   }
 
   @Override

@@ -75,26 +75,24 @@ public final class SlotGate implements LevelGate {
   @Override
   public CompletableFuture<Admission> admit(List<FencingDevice> level) {
     CompletableFuture<Admission> admission = new CompletableFuture<>();
-    runOnTimer(
-        () -> {
-          waiting = new Request(watch(level), admission);
-          step();
-        });
+    runOnTimer(() -> {
+      waiting = new Request(watch(level), admission);
+      step();
+    });
     return admission;
   }
 
   @Override
   public void levelEnded(boolean hasSucceeded) {
-    runOnTimer(
-        () -> {
-          if (admitted != null) {
-            admitted.callsEnded(hasSucceeded).ifPresent(times -> listener.measured(node, times));
-            admitted = null;
-          }
-          if (hasSucceeded) {
-            close();
-          }
-        });
+    runOnTimer(() -> {
+      if (admitted != null) {
+        admitted.callsEnded(hasSucceeded).ifPresent(times -> listener.measured(node, times));
+        admitted = null;
+      }
+      if (hasSucceeded) {
+        close();
+      }
+    });
   }
 
   @Override

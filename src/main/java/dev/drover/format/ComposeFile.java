@@ -110,10 +110,9 @@ public final class ComposeFile {
   public List<String> describeRestartPolicies(List<String> named) {
     return startedWith(named).stream()
         .sorted()
-        .flatMap(
-            service ->
-                findRestartPolicy(service).stream()
-                    .map(line -> "the service `%s` has `%s`".formatted(service, line)))
+        .flatMap(service ->
+            findRestartPolicy(service).stream()
+                .map(line -> "the service `%s` has `%s`".formatted(service, line)))
         .toList();
   }
 
@@ -151,20 +150,18 @@ public final class ComposeFile {
         mounts.forEach(mount -> readMount(service, mount).ifPresent(paths::add));
       }
     }
-    volumes.forEach(
-        (name, volume) -> {
-          if (mapOf(mapOf(volume).get("driver_opts")).get("device") instanceof String device) {
-            paths.add(new HostPath("volume", String.valueOf(name), "", device));
-          }
-        });
+    volumes.forEach((name, volume) -> {
+      if (mapOf(mapOf(volume).get("driver_opts")).get("device") instanceof String device) {
+        paths.add(new HostPath("volume", String.valueOf(name), "", device));
+      }
+    });
     for (String section : List.of("secret", "config")) {
       mapOf(root.get(section + "s"))
-          .forEach(
-              (name, entry) -> {
-                if (mapOf(entry).get("file") instanceof String file) {
-                  paths.add(new HostPath(section, String.valueOf(name), "", file));
-                }
-              });
+          .forEach((name, entry) -> {
+            if (mapOf(entry).get("file") instanceof String file) {
+              paths.add(new HostPath(section, String.valueOf(name), "", file));
+            }
+          });
     }
     return paths;
   }

@@ -23,9 +23,8 @@ public final class MisleadingCharacters {
             .filter(character -> remedy(character) != null)
             .distinct()
             .limit(MAX_NAMED)
-            .mapToObj(
-                character ->
-                    "%s (U+%04X): %s".formatted(name(character), character, remedy(character)))
+            .mapToObj(character ->
+                "%s (U+%04X): %s".formatted(name(character), character, remedy(character)))
             .toList();
     return found.isEmpty() ? Optional.empty() : Optional.of(String.join("; and ", found));
   }

@@ -38,11 +38,8 @@ public final class OptionCatalogue {
 
   private OptionCatalogue(List<OptionDefinition> all) {
     this.all = List.copyOf(all);
-    all.forEach(
-        option ->
-            byName
-                .computeIfAbsent(option.scope(), s -> new HashMap<>())
-                .put(option.name(), option));
+    all.forEach(option ->
+        byName.computeIfAbsent(option.scope(), s -> new HashMap<>()).put(option.name(), option));
   }
 
   private static final class Holder {
@@ -98,13 +95,11 @@ public final class OptionCatalogue {
         new Composer(new ParserImpl(text, settings), new Resolver(), settings).getSingleNode();
     List<OptionDefinition> options = new ArrayList<>();
     entries(root)
-        .forEach(
-            (label, scopeOptions) -> {
-              OptionScope scope =
-                  OptionScope.valueOf(label.toUpperCase(Locale.ROOT).replace('-', '_'));
-              entries(scopeOptions)
-                  .forEach((name, option) -> options.add(readOption(scope, name, entries(option))));
-            });
+        .forEach((label, scopeOptions) -> {
+          OptionScope scope = OptionScope.valueOf(label.toUpperCase(Locale.ROOT).replace('-', '_'));
+          entries(scopeOptions)
+              .forEach((name, option) -> options.add(readOption(scope, name, entries(option))));
+        });
     return options;
   }
 

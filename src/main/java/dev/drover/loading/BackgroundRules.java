@@ -37,12 +37,11 @@ public final class BackgroundRules {
   /** Starts loading rules, and prepares their first session. */
   public static FutureTask<RuleEngine> start(Supplier<RuleEngine> loader) {
     FutureTask<RuleEngine> loading =
-        new FutureTask<>(
-            () -> {
-              RuleEngine engine = loader.get();
-              engine.openSession().close();
-              return engine;
-            });
+        new FutureTask<>(() -> {
+          RuleEngine engine = loader.get();
+          engine.openSession().close();
+          return engine;
+        });
     DaemonThreads.start("rules", loading);
     return loading;
   }

@@ -27,10 +27,9 @@ public final class ScenarioDecisions {
     boolean expectsReasons =
         scenario
             .allExpectations()
-            .anyMatch(
-                each ->
-                    each instanceof Expectation.ReasonGiven
-                        || each instanceof Expectation.RulesMention);
+            .anyMatch(each ->
+                each instanceof Expectation.ReasonGiven
+                    || each instanceof Expectation.RulesMention);
     return expectsReasons ? explainingOnDemand(scheduler) : create(scheduler, withDerivations);
   }
 

@@ -85,9 +85,8 @@ public final class ScenarioFilter {
   private static int lastLine(Scenario scenario) {
     return scenario.steps().stream()
         .map(Scenario.Step::lines)
-        .flatMap(
-            lines ->
-                Stream.concat(Stream.of(lines.first()), lines.byExpectation().values().stream()))
+        .flatMap(lines ->
+            Stream.concat(Stream.of(lines.first()), lines.byExpectation().values().stream()))
         .reduce(scenario.origin().line(), Math::max);
   }
 

@@ -97,10 +97,8 @@ public record LocationRequest(
 
   private void checkPromotable(ClusterAssessment assessment) {
     if (named(assessment)
-        .anyMatch(
-            part ->
-                part.promotable()
-                    && (part.kind() == ResourceKind.CLONE || part.bundle() != null))) {
+        .anyMatch(part ->
+            part.promotable() && (part.kind() == ResourceKind.CLONE || part.bundle() != null))) {
       return;
     }
     String hint =

@@ -46,11 +46,10 @@ public final class NameCheck {
     assessment
         .resourcesNamed(name)
         .flatMap(ResourceAssessment::selfAndDescendants)
-        .forEach(
-            resource ->
-                Stream.of(resource.id(), resource.baseName(), resource.historyName())
-                    .filter(Objects::nonNull)
-                    .forEach(names::add));
+        .forEach(resource ->
+            Stream.of(resource.id(), resource.baseName(), resource.historyName())
+                .filter(Objects::nonNull)
+                .forEach(names::add));
     return names;
   }
 

@@ -442,11 +442,10 @@ public sealed interface OperatorRequest {
 
     private static Kind readKind(String name) {
       return findKind(name)
-          .orElseThrow(
-              () ->
-                  new IllegalArgumentException(
-                      "`%s`: expected one of CLUSTER_OPTION, NODE_ATTRIBUTE, PLACE, RESOURCE_OPTION"
-                          .formatted(name)));
+          .orElseThrow(() ->
+              new IllegalArgumentException(
+                  "`%s`: expected one of CLUSTER_OPTION, NODE_ATTRIBUTE, PLACE, RESOURCE_OPTION"
+                      .formatted(name)));
     }
   }
 

@@ -42,11 +42,8 @@ public record SwitchoverId(String resource, String node, long endsAt) {
   /** Returns the overrides of this switchover, also those that are stored without its mark. */
   public List<ConfigurationOverride> selectOverrides(List<ConfigurationOverride> overrides) {
     return overrides.stream()
-        .filter(
-            each ->
-                each.target().equals(resource)
-                    && each.endsAt() != null
-                    && of(each).endsAt == endsAt)
+        .filter(each ->
+            each.target().equals(resource) && each.endsAt() != null && of(each).endsAt == endsAt)
         .toList();
   }
 }

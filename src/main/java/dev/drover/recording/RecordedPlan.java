@@ -33,10 +33,9 @@ public record RecordedPlan(List<String> actions, int order) {
     graph.actions().forEach(action -> names.put(action.id(), action.key() + " " + action.node()));
     Stream<String> owed =
         decision.notifyCalls().keySet().stream()
-            .map(
-                instance ->
-                    "send the owed notification to %s on %s"
-                        .formatted(instance.resource(), instance.node()))
+            .map(instance ->
+                "send the owed notification to %s on %s"
+                    .formatted(instance.resource(), instance.node()))
             .sorted();
     return new RecordedPlan(
         Stream.concat(

@@ -146,12 +146,11 @@ public final class RecordingFolder implements RecordingSource {
         .map(folder::resolve)
         .filter(Files::exists)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new InputException(
-                    folder.toAbsolutePath().toString(),
-                    "no file `%s`".formatted(name),
-                    "a recording together with its rules",
-                    "a member keeps only its latest recordings; when you copy one, also copy the `.rules` files beside it"));
+        .orElseThrow(() ->
+            new InputException(
+                folder.toAbsolutePath().toString(),
+                "no file `%s`".formatted(name),
+                "a recording together with its rules",
+                "a member keeps only its latest recordings; when you copy one, also copy the `.rules` files beside it"));
   }
 }

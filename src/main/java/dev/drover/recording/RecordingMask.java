@@ -166,44 +166,41 @@ public final class RecordingMask {
         .with(
             status.quorate(),
             status.nodes().stream()
-                .map(
-                    node ->
-                        node.publicCopyWith(
-                            maskAttributes(node.attributes()),
-                            node.history().stream().map(this::maskHistory).toList()))
+                .map(node ->
+                    node.publicCopyWith(
+                        maskAttributes(node.attributes()),
+                        node.history().stream().map(this::maskHistory).toList()))
                 .toList(),
             status.tickets().stream()
-                .map(
-                    ticket ->
-                        new TicketState(
-                            ticket.id(),
-                            ticket.granted(),
-                            ticket.standby(),
-                            ticket.lastGranted(),
-                            maskAttributes(ticket.attributes())))
+                .map(ticket ->
+                    new TicketState(
+                        ticket.id(),
+                        ticket.granted(),
+                        ticket.standby(),
+                        ticket.lastGranted(),
+                        maskAttributes(ticket.attributes())))
                 .toList())
         .withMemory(maskMemory(status.memory()));
   }
 
   private ResourceHistory maskHistory(ResourceHistory history) {
-    return history.mapOperations(
-        old ->
-            new OperationRecord(
-                old.id(),
-                old.key(),
-                old.operation(),
-                old.intervalMs(),
-                old.callId(),
-                old.status(),
-                old.exitCode(),
-                old.expectedExitCode(),
-                old.transitionKey(),
-                old.lastRun(),
-                old.lastChange(),
-                old.exitReason().isEmpty() ? "" : secrets.maskText(old.exitReason()),
-                old.migrateSource(),
-                old.migrateTarget(),
-                old.attributes()));
+    return history.mapOperations(old ->
+        new OperationRecord(
+            old.id(),
+            old.key(),
+            old.operation(),
+            old.intervalMs(),
+            old.callId(),
+            old.status(),
+            old.exitCode(),
+            old.expectedExitCode(),
+            old.transitionKey(),
+            old.lastRun(),
+            old.lastChange(),
+            old.exitReason().isEmpty() ? "" : secrets.maskText(old.exitReason()),
+            old.migrateSource(),
+            old.migrateTarget(),
+            old.attributes()));
   }
 
   private ClusterMemory maskMemory(ClusterMemory memory) {

@@ -97,17 +97,15 @@ public record RecordingSummary(
         changes.stream()
             .limit(MAX_LISTED)
             .map(new StopReasons(decision.assessment())::explain)
-            .map(
-                change -> {
-                  String reason = change.reason();
-                  if (reason == null
-                      && change instanceof ResourceChange moved
-                      && causes.isMovedByOperator(moved.resource())) {
-                    reason = "an operator's command";
-                  }
-                  return new Change(
-                      describe(change), reason == null ? null : secrets.maskText(reason));
-                })
+            .map(change -> {
+              String reason = change.reason();
+              if (reason == null
+                  && change instanceof ResourceChange moved
+                  && causes.isMovedByOperator(moved.resource())) {
+                reason = "an operator's command";
+              }
+              return new Change(describe(change), reason == null ? null : secrets.maskText(reason));
+            })
             .toList(),
         changes.size(),
         plan.actions().stream().limit(MAX_LISTED).toList(),
@@ -124,11 +122,9 @@ public record RecordingSummary(
         decider,
         transition,
         changes.stream()
-            .map(
-                change ->
-                    new Change(
-                        change.text,
-                        change.reason == null ? null : secrets.maskText(change.reason)))
+            .map(change ->
+                new Change(
+                    change.text, change.reason == null ? null : secrets.maskText(change.reason)))
             .toList(),
         changeCount,
         actions,

@@ -148,14 +148,14 @@ public final class RecordedScenario {
     StringBuilder text =
         new StringBuilder(
             """
-        scenario: %s
-        about: %s
-        cluster: %s
-        clock: %s
-        quorum: given
-        steps:
-          - step: the cluster decides
-        """
+            scenario: %s
+            about: %s
+            cluster: %s
+            clock: %s
+            quorum: given
+            steps:
+              - step: the cluster decides
+            """
                 .formatted(
                     quote(SimulationInput.baseName(file)),
                     quote(

@@ -57,10 +57,9 @@ public final class RecordingReplay {
   /** Makes the decision of a recording again. */
   public ExecutableDecision decide(Recording recording) throws IOException, InputException {
     Scheduler scheduler = scheduler(recording);
-    return DecisionTimeLimit.decideOffline(
-        () ->
-            scheduler.decideWithAgentCalls(
-                recording.state(), recording.summary().time(), DecisionDetail.SCORES));
+    return DecisionTimeLimit.decideOffline(() ->
+        scheduler.decideWithAgentCalls(
+            recording.state(), recording.summary().time(), DecisionDetail.SCORES));
   }
 
   /**

@@ -46,9 +46,8 @@ final class FactIndex extends DefaultRuleRuntimeEventListener {
     if (Modifier.isFinal(type.getModifiers())) {
       addTo(facts, type, byClass.getOrDefault(type, List.of()));
     } else {
-      byClass.forEach(
-          (actual, handles) ->
-              addTo(facts, type, type.isAssignableFrom(actual) ? handles : List.of()));
+      byClass.forEach((actual, handles) ->
+          addTo(facts, type, type.isAssignableFrom(actual) ? handles : List.of()));
     }
     return facts;
   }

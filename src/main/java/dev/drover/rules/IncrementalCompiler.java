@@ -178,21 +178,19 @@ final class IncrementalCompiler {
     Map<String, byte[]> classes = new HashMap<>(compiled.classes());
     parts
         .declaredFacts()
-        .forEach(
-            (name, current) ->
-                classes.computeIfPresent(
-                    name, (same, own) -> Arrays.equals(own, current) ? null : own));
+        .forEach((name, current) ->
+            classes.computeIfPresent(
+                name, (same, own) -> Arrays.equals(own, current) ? null : own));
     Map<String, Rule> byName =
         RuleModels.load(compiled.modelClasses(), new RuleClassLoader(classes, factLoader)).byName();
     compiled
         .ruleNames()
-        .forEach(
-            (key, names) ->
-                rulesByKey.putIfAbsent(
-                    key,
-                    names.stream()
-                        .map(name -> Objects.requireNonNull(byName.get(name), name))
-                        .toList()));
+        .forEach((key, names) ->
+            rulesByKey.putIfAbsent(
+                key,
+                names.stream()
+                    .map(name -> Objects.requireNonNull(byName.get(name), name))
+                    .toList()));
   }
 
   /** Returns the rules in the order of their files. */

@@ -192,10 +192,8 @@ final class NearMissFinder {
         attempt.failed.stream()
             .map(NearMissFinder::textOf)
             .distinct()
-            .map(
-                text ->
-                    new FailedTest(
-                        text, TestText.readValues(text, attempt.fact, attempt.variables)))
+            .map(text ->
+                new FailedTest(text, TestText.readValues(text, attempt.fact, attempt.variables)))
             .toList();
     return new Candidate(attempt.fact instanceof Record ? attempt.fact : null, tests);
   }

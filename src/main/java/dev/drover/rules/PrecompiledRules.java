@@ -102,12 +102,11 @@ record PrecompiledRules(
 
   static String encode(Map<String, List<String>> ruleNames) {
     return ruleNames.entrySet().stream()
-        .map(
-            part ->
-                part.getKey()
-                    + part.getValue().stream()
-                        .map(name -> "," + URLEncoder.encode(name, StandardCharsets.UTF_8))
-                        .collect(Collectors.joining()))
+        .map(part ->
+            part.getKey()
+                + part.getValue().stream()
+                    .map(name -> "," + URLEncoder.encode(name, StandardCharsets.UTF_8))
+                    .collect(Collectors.joining()))
         .collect(Collectors.joining(" "));
   }
 

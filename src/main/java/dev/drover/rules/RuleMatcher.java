@@ -64,16 +64,15 @@ public final class RuleMatcher {
     try {
       facts.forEach(session::insert);
       session.getAgenda().getAgendaGroup(rule.getAttribute(Rule.Attribute.AGENDA_GROUP)).setFocus();
-      session.fireAllRules(
-          match -> {
-            Set<Match> found =
-                byPartCount.computeIfAbsent(
-                    Integer.valueOf(match.getRule().getName()), first -> new LinkedHashSet<>());
-            if (found.size() < MAX_MATCHES) {
-              found.add(read(match));
-            }
-            return false;
-          });
+      session.fireAllRules(match -> {
+        Set<Match> found =
+            byPartCount.computeIfAbsent(
+                Integer.valueOf(match.getRule().getName()), first -> new LinkedHashSet<>());
+        if (found.size() < MAX_MATCHES) {
+          found.add(read(match));
+        }
+        return false;
+      });
     } finally {
       session.dispose();
     }

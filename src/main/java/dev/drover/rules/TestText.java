@@ -91,12 +91,10 @@ final class TestText {
     return Stream.of(owner.getClass().getMethods())
         .filter(method -> method.getDeclaringClass() != Object.class)
         .filter(method -> method.getName().equals(step.group(1)))
-        .filter(
-            method ->
-                step.group(2) == null
-                    ? method.getParameterCount() == 0
-                    : method.getParameterCount() == 1
-                        && method.getParameterTypes()[0] == String.class)
+        .filter(method ->
+            step.group(2) == null
+                ? method.getParameterCount() == 0
+                : method.getParameterCount() == 1 && method.getParameterTypes()[0] == String.class)
         .findFirst();
   }
 }

@@ -65,9 +65,8 @@ final class AgentPurposes {
     return Stream.concat(
         agent.parameters().values().stream()
             .filter(value -> value.startsWith("/"))
-            .flatMap(
-                path ->
-                    Stream.of(path, path.replaceFirst("^/dev/mapper/(\\w+)-(\\w+)$", "/dev/$1/$2")))
+            .flatMap(path ->
+                Stream.of(path, path.replaceFirst("^/dev/mapper/(\\w+)-(\\w+)$", "/dev/$1/$2")))
             .flatMap(AgentPurposes::selfAndParents),
         Stream.of("/var/lib/" + program, "/srv/" + program));
   }

@@ -201,15 +201,14 @@ final class CheckFacts {
                 ping -> facts.add(new PingBan(rule.id(), preference.resource(), ping.resource())));
         String scoreAttribute = rule.scoreAttribute();
         (scoreAttribute == null ? attributesOf(rule.condition()) : Stream.of(scoreAttribute))
-            .forEach(
-                name ->
-                    facts.add(
-                        new LocationCondition(
-                            rule.id(),
-                            preference.resource(),
-                            name,
-                            !fixed.contains(name),
-                            scoreAttribute == null ? rule.score() : null)));
+            .forEach(name ->
+                facts.add(
+                    new LocationCondition(
+                        rule.id(),
+                        preference.resource(),
+                        name,
+                        !fixed.contains(name),
+                        scoreAttribute == null ? rule.score() : null)));
       }
     }
   }

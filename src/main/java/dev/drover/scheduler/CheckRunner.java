@@ -90,31 +90,29 @@ final class CheckRunner implements ConfigurationChecks {
   public Optional<List<ClusterProblem>> diagnose(List<Object> observedFacts) {
     return rules
         .diagnosis()
-        .map(
-            engine -> {
-              try (RuleSession session = engine.openSession()) {
-                session.insertAll(observedFacts);
-                session.fireStage(StageNames.DIAGNOSE);
-                return List.copyOf(session.facts(ClusterProblem.class));
-              }
-            });
+        .map(engine -> {
+          try (RuleSession session = engine.openSession()) {
+            session.insertAll(observedFacts);
+            session.fireStage(StageNames.DIAGNOSE);
+            return List.copyOf(session.facts(ClusterProblem.class));
+          }
+        });
   }
 
   @Override
   public Optional<List<SwitchoverVerdict>> judgeSwitchover(List<Object> observedFacts) {
     return rules
         .diagnosis()
-        .flatMap(
-            engine -> {
-              try (RuleSession session = engine.openSession()) {
-                if (!session.isReadByRules(ObservedSwitchover.class)) {
-                  return Optional.empty();
-                }
-                session.insertAll(observedFacts);
-                session.fireStage(StageNames.DIAGNOSE);
-                return Optional.of(List.copyOf(session.facts(SwitchoverVerdict.class)));
-              }
-            });
+        .flatMap(engine -> {
+          try (RuleSession session = engine.openSession()) {
+            if (!session.isReadByRules(ObservedSwitchover.class)) {
+              return Optional.empty();
+            }
+            session.insertAll(observedFacts);
+            session.fireStage(StageNames.DIAGNOSE);
+            return Optional.of(List.copyOf(session.facts(SwitchoverVerdict.class)));
+          }
+        });
   }
 
   @Override
@@ -132,11 +130,8 @@ final class CheckRunner implements ConfigurationChecks {
     return rules.catalogue().rules().stream()
         .filter(rule -> !rule.stage().equals(StageNames.VERIFY))
         .flatMap(rule -> READ_NAMES.matcher(rule.text()).results())
-        .flatMap(
-            names ->
-                QUOTED
-                    .matcher(Objects.requireNonNullElse(names.group(1), names.group(2)))
-                    .results())
+        .flatMap(names ->
+            QUOTED.matcher(Objects.requireNonNullElse(names.group(1), names.group(2))).results())
         .map(name -> name.group(1))
         .collect(Collectors.toSet());
   }

@@ -72,9 +72,8 @@ record DeferredDisplacements(
   /** Returns the facts that keep both resources on the node. */
   static Stream<PrefersNode> preferences(DeferredDisplacement fact) {
     return Stream.of(fact.resource(), fact.other())
-        .map(
-            each ->
-                new PrefersNode(each, fact.node(), ATTRACTION, "the wait of " + fact.resource()));
+        .map(each ->
+            new PrefersNode(each, fact.node(), ATTRACTION, "the wait of " + fact.resource()));
   }
 
   /** Returns the primitives that wait only because another member of their resource does. */

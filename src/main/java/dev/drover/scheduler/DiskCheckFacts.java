@@ -40,11 +40,10 @@ final class DiskCheckFacts {
     this.known = known;
     all(Resource.class)
         .filter(each -> each.instance() <= 0 && !each.removed())
-        .forEach(
-            each -> {
-              resourcesById.put(each.id(), each);
-              resourcesByName.put(each.baseName(), each);
-            });
+        .forEach(each -> {
+          resourcesById.put(each.id(), each);
+          resourcesByName.put(each.baseName(), each);
+        });
   }
 
   /** Derives the facts from those of a decision, and from the configured agents. */
@@ -113,18 +112,16 @@ final class DiskCheckFacts {
         .forEach(member -> orderStarts(nameOf(member.previous()), nameOf(member.member())));
     all(OrderPair.class)
         .filter(DiskCheckFacts::ordersStarts)
-        .forEach(
-            pair ->
-                orderStarts(
-                    String.valueOf(pair.first() == null ? pair.firstAnyOf() : pair.first()),
-                    String.valueOf(pair.next() == null ? pair.nextAnyOf() : pair.next())));
+        .forEach(pair ->
+            orderStarts(
+                String.valueOf(pair.first() == null ? pair.firstAnyOf() : pair.first()),
+                String.valueOf(pair.next() == null ? pair.nextAnyOf() : pair.next())));
     parts.values().stream()
         .filter(ServicePart::isDisk)
-        .forEach(
-            disk -> {
-              addOrdersOf(disk.resource(), true);
-              addOrdersOf(disk.resource(), false);
-            });
+        .forEach(disk -> {
+          addOrdersOf(disk.resource(), true);
+          addOrdersOf(disk.resource(), false);
+        });
   }
 
   private boolean isOrdered(String group) {

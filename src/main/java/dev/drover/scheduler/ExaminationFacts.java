@@ -61,15 +61,14 @@ final class ExaminationFacts {
             ExcusedExamination::reason,
             BinaryOperator.minBy(String::compareTo));
     List<JudgedExaminations.JudgedFault> judged = new ArrayList<>();
-    faults.forEach(
-        (fact, fault) ->
-            judged.add(
-                new JudgedExaminations.JudgedFault(
-                    nodes.nameOf(fact.node()),
-                    fault,
-                    obstacles.contains(fact),
-                    problems.contains(fact),
-                    excuses.get(fact))));
+    faults.forEach((fact, fault) ->
+        judged.add(
+            new JudgedExaminations.JudgedFault(
+                nodes.nameOf(fact.node()),
+                fault,
+                obstacles.contains(fact),
+                problems.contains(fact),
+                excuses.get(fact))));
     return new JudgedExaminations(List.copyOf(judged));
   }
 }

@@ -170,14 +170,13 @@ public final class ExaminationPlanner {
     boolean isIdle = role == Role.STOPPED;
     if (isIdle) {
       kindOfFiles(primitive.agent())
-          .ifPresent(
-              kind ->
-                  all.add(
-                      create(
-                          kind,
-                          primitive,
-                          kind == ExaminationKind.COMPOSE ? parameters : Map.of(),
-                          watermarkOf(primitive))));
+          .ifPresent(kind ->
+              all.add(
+                  create(
+                      kind,
+                      primitive,
+                      kind == ExaminationKind.COMPOSE ? parameters : Map.of(),
+                      watermarkOf(primitive))));
     }
     DataDirectory directory = dataDirectories.get(primitive.name());
     if (isIdle && directory != null) {

@@ -120,16 +120,14 @@ final class ExecutionPolicyBuilder {
     Map<String, Map<Integer, Set<String>>> levelsByNode = new TreeMap<>();
     session.facts(NodeFencingLevel.class).stream()
         .sorted(Comparator.comparing(NodeFencingLevel::toString))
-        .forEach(
-            level ->
-                levelsByNode
-                    .computeIfAbsent(nodes.nameOf(level.node()), node -> new TreeMap<>())
-                    .computeIfAbsent(level.index(), index -> new LinkedHashSet<>())
-                    .addAll(level.devices()));
+        .forEach(level ->
+            levelsByNode
+                .computeIfAbsent(nodes.nameOf(level.node()), node -> new TreeMap<>())
+                .computeIfAbsent(level.index(), index -> new LinkedHashSet<>())
+                .addAll(level.devices()));
     Map<String, List<List<String>>> devicesByNode = new TreeMap<>();
-    levelsByNode.forEach(
-        (node, levels) ->
-            devicesByNode.put(node, levels.values().stream().map(List::copyOf).toList()));
+    levelsByNode.forEach((node, levels) ->
+        devicesByNode.put(node, levels.values().stream().map(List::copyOf).toList()));
     return devicesByNode;
   }
 

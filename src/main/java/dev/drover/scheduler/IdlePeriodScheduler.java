@@ -123,11 +123,10 @@ public final class IdlePeriodScheduler {
   /** Returns when the handover of each signer to each node becomes overdue. */
   private Stream<Instant> overdueTimes(ClusterState state) {
     return settings.signers.stream()
-        .flatMap(
-            signer ->
-                state.status().nodes().stream()
-                    .map(node -> recordOf(signer.resource(), state).unrecalledUntil(node.name()))
-                    .map(end -> Instant.ofEpochMilli(end + signer.marginMs())))
+        .flatMap(signer ->
+            state.status().nodes().stream()
+                .map(node -> recordOf(signer.resource(), state).unrecalledUntil(node.name()))
+                .map(end -> Instant.ofEpochMilli(end + signer.marginMs())))
         .map(awaited -> awaited.plusMillis(999).truncatedTo(ChronoUnit.SECONDS))
         .map(awaited -> awaited.plus(HandoverWait.LIMIT));
   }

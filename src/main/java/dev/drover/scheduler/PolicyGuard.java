@@ -52,11 +52,10 @@ final class PolicyGuard {
                 && !each.standard().equals("stonith")
                 && !isConnection.getOrDefault(each.id(), false);
     return resources()
-        .filter(
-            each ->
-                (isAll && isService.test(each))
-                    || Stream.of(each.id(), each.baseName()).anyMatch(guarded.resources()::contains)
-                    || guarded.options().stream().anyMatch(each::has));
+        .filter(each ->
+            (isAll && isService.test(each))
+                || Stream.of(each.id(), each.baseName()).anyMatch(guarded.resources()::contains)
+                || guarded.options().stream().anyMatch(each::has));
   }
 
   /**
@@ -111,13 +110,11 @@ final class PolicyGuard {
     session.insertAll(
         resources()
             .filter(Resource::isPrimitive)
-            .filter(
-                each ->
-                    Stream.of(each.id(), each.parent(), each.outermost()).anyMatch(ids::contains))
-            .flatMap(
-                each ->
-                    Stream.of(Role.STARTED, Role.PROMOTED)
-                        .map(role -> new RoleBlocked(each.id(), role, cause)))
+            .filter(each ->
+                Stream.of(each.id(), each.parent(), each.outermost()).anyMatch(ids::contains))
+            .flatMap(each ->
+                Stream.of(Role.STARTED, Role.PROMOTED)
+                    .map(role -> new RoleBlocked(each.id(), role, cause)))
             .toList());
   }
 

@@ -261,11 +261,10 @@ public final class NodeInstaller {
 
   private static String describe(List<Step> steps) {
     return steps.stream()
-        .map(
-            step ->
-                step.command().stream()
-                    .map(ShellCommand::quote)
-                    .collect(Collectors.joining(" ", "  ", "")))
+        .map(step ->
+            step.command().stream()
+                .map(ShellCommand::quote)
+                .collect(Collectors.joining(" ", "  ", "")))
         .collect(Collectors.joining(System.lineSeparator()));
   }
 

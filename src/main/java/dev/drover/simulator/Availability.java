@@ -128,10 +128,9 @@ public final class Availability {
     boolean isReachable = !roles.isEmpty();
     roles
         .entrySet()
-        .removeIf(
-            place ->
-                conditions.failsCheck(
-                    primitive, place.getKey(), place.getValue(), step.configuration(), time));
+        .removeIf(place ->
+            conditions.failsCheck(
+                primitive, place.getKey(), place.getValue(), step.configuration(), time));
     boolean isHealthy = !roles.isEmpty();
     roles.keySet().removeIf(node -> lacksInstance(node, step, time, running));
     if (isHealthy && roles.isEmpty() && state == State.NEVER_RAN) {
@@ -150,11 +149,9 @@ public final class Availability {
   private boolean lacksInstance(
       String node, StepReport step, Instant time, Map<String, Map<String, Role>> running) {
     return neededInstances.stream()
-        .anyMatch(
-            needed ->
-                !SimulatedMachines.rolesByMachine(running, needed).containsKey(node)
-                    || conditions.failsCheck(
-                        needed, node, Role.STARTED, step.configuration(), time));
+        .anyMatch(needed ->
+            !SimulatedMachines.rolesByMachine(running, needed).containsKey(node)
+                || conditions.failsCheck(needed, node, Role.STARTED, step.configuration(), time));
   }
 
   private State judge(boolean hasRole, boolean isReachable) {
@@ -213,11 +210,10 @@ public final class Availability {
         .filter(applied -> applied.time().equals(time))
         .map(AppliedEvent::event)
         .filter(step.step().events()::contains)
-        .filter(
-            event ->
-                (event instanceof NodeEvent.LosesPower loss && servingNodes.contains(loss.node()))
-                    || (event instanceof ScenarioEvent.NetworkSplits split
-                        && split.withoutReach().stream().anyMatch(servingNodes::contains)))
+        .filter(event ->
+            (event instanceof NodeEvent.LosesPower loss && servingNodes.contains(loss.node()))
+                || (event instanceof ScenarioEvent.NetworkSplits split
+                    && split.withoutReach().stream().anyMatch(servingNodes::contains)))
         .map(event -> DetectionDelay.of(event, step.configuration(), time))
         .max(Duration::compareTo)
         .orElse(Duration.ZERO);

@@ -101,11 +101,9 @@ public final class DecisionReasons {
     Set<String> subjects = withContainingResources(decision, subjectName(words));
     Deque<Derivation> toFollow = new ArrayDeque<>();
     decision.derivations().stream()
-        .filter(
-            derivation ->
-                subjects.stream()
-                    .anyMatch(
-                        subject -> ExplanationReport.containsWord(derivation.fact(), subject)))
+        .filter(derivation ->
+            subjects.stream()
+                .anyMatch(subject -> ExplanationReport.containsWord(derivation.fact(), subject)))
         .forEach(toFollow::add);
     Set<Derivation> seen = new HashSet<>(toFollow);
     while (!toFollow.isEmpty()) {
@@ -174,13 +172,12 @@ public final class DecisionReasons {
                     || words.contains(action.task().text())
                     || action.resource() == null);
     return decisions.stream()
-        .flatMap(
-            decision -> {
-              DecisionExplanation plain = decision.explanation().inPlainWords(null, List.of());
-              return decision.transition().executedActions().stream()
-                  .filter(isMeant)
-                  .flatMap(action -> plain.explainAction(action).stream());
-            });
+        .flatMap(decision -> {
+          DecisionExplanation plain = decision.explanation().inPlainWords(null, List.of());
+          return decision.transition().executedActions().stream()
+              .filter(isMeant)
+              .flatMap(action -> plain.explainAction(action).stream());
+        });
   }
 
   /** Returns whether a reason contains the words, in upper or lower case. */

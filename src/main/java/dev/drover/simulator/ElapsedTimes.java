@@ -18,10 +18,9 @@ public final class ElapsedTimes {
     boolean isTimed =
         step.expectationResults().stream()
             .map(StepReport.ExpectationResult::expectation)
-            .anyMatch(
-                each ->
-                    each instanceof Expectation.ActionDoneInTime
-                        || each instanceof Expectation.ActionNotDoneWithin);
+            .anyMatch(each ->
+                each instanceof Expectation.ActionDoneInTime
+                    || each instanceof Expectation.ActionNotDoneWithin);
     List<PerformedAction> actions = new PerformedActionLog(step).actions();
     if (!isTimed || actions.isEmpty()) {
       return List.of();
@@ -30,14 +29,13 @@ public final class ElapsedTimes {
     actions.stream()
         .sorted(Comparator.comparing(PerformedAction::startTime))
         .limit(MAX_ACTIONS)
-        .forEach(
-            action ->
-                lines.add(
-                    "  %s to %s  %s"
-                        .formatted(
-                            ElapsedTime.format(step.startTime(), action.startTime()),
-                            ElapsedTime.format(step.startTime(), action.endTime()),
-                            PerformedActionLog.describe(action))));
+        .forEach(action ->
+            lines.add(
+                "  %s to %s  %s"
+                    .formatted(
+                        ElapsedTime.format(step.startTime(), action.startTime()),
+                        ElapsedTime.format(step.startTime(), action.endTime()),
+                        PerformedActionLog.describe(action))));
     if (actions.size() > MAX_ACTIONS) {
       lines.add("  and " + (actions.size() - MAX_ACTIONS) + " more");
     }

@@ -186,13 +186,12 @@ final class EventApplier {
       network.heal();
     } else if (event instanceof ScenarioEvent.TicketChanged ticket) {
       long granted = ticket.granted() ? machines.clock().getEpochSecond() : -1;
-      membership.updateStatus(
-          status ->
-              status.updateTicket(
-                  ticket.ticket(),
-                  t ->
-                      new TicketState(
-                          t.id(), ticket.granted(), ticket.standby(), granted, t.attributes())));
+      membership.updateStatus(status ->
+          status.updateTicket(
+              ticket.ticket(),
+              t ->
+                  new TicketState(
+                      t.id(), ticket.granted(), ticket.standby(), granted, t.attributes())));
     } else if (event instanceof ScenarioEvent.FailuresCleanedUp cleared) {
       clearFailures(cleared);
     }
@@ -280,17 +279,16 @@ final class EventApplier {
   private void killServices(AgentEvent.ServiceDies event, Set<String> services) {
     machines
         .runningServices()
-        .forEach(
-            (node, roles) -> {
-              if (event.node() == null || event.node().equals(node)) {
-                for (String service : roles.keySet()) {
-                  if (ServiceNames.includes(services, service)) {
-                    machines.setRole(node, service, Role.STOPPED, event.description(), false);
-                    faults.log().serviceChanged(event, service, node);
-                  }
-                }
+        .forEach((node, roles) -> {
+          if (event.node() == null || event.node().equals(node)) {
+            for (String service : roles.keySet()) {
+              if (ServiceNames.includes(services, service)) {
+                machines.setRole(node, service, Role.STOPPED, event.description(), false);
+                faults.log().serviceChanged(event, service, node);
               }
-            });
+            }
+          }
+        });
   }
 
   /** Does what {@code drover resource cleanup} does. */

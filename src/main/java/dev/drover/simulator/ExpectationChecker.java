@@ -174,9 +174,8 @@ public final class ExpectationChecker {
             .toList();
     boolean isReported =
         ofCheck.stream()
-            .anyMatch(
-                finding ->
-                    expected.subject() == null || finding.subject().equals(expected.subject()));
+            .anyMatch(finding ->
+                expected.subject() == null || finding.subject().equals(expected.subject()));
     String found =
         ofCheck.stream()
             .map(each -> (each.subject().isEmpty() ? "" : each.subject() + ": ") + each.problem())

@@ -95,15 +95,14 @@ final class ManualStarts {
     world
         .membership()
         .partitionOf(node)
-        .ifPresent(
-            partition ->
-                partition
-                    .state()
-                    .status()
-                    .findNode(node)
-                    .flatMap(recorded -> recorded.findHistory(service))
-                    .filter(history -> !history.mayBeActive())
-                    .ifPresent(history -> reportIfWatched(world, partition, node, history)));
+        .ifPresent(partition ->
+            partition
+                .state()
+                .status()
+                .findNode(node)
+                .flatMap(recorded -> recorded.findHistory(service))
+                .filter(history -> !history.mayBeActive())
+                .ifPresent(history -> reportIfWatched(world, partition, node, history)));
   }
 
   private static void reportIfWatched(

@@ -21,10 +21,9 @@ public final class NeededInstances {
   public static List<String> of(String primitive, Configuration configuration) {
     return configuration.colocations().stream()
         .filter(colocation -> ties(colocation, primitive, configuration))
-        .flatMap(
-            colocation ->
-                configuration.resources().stream()
-                    .filter(clone -> isPlainClone(clone) && contains(clone, colocation.primary())))
+        .flatMap(colocation ->
+            configuration.resources().stream()
+                .filter(clone -> isPlainClone(clone) && contains(clone, colocation.primary())))
         .flatMap(ResourceConfig::selfAndDescendants)
         .filter(part -> part.agent() != null && !CheckConfig.NODE_AGENT.equals(part.agent()))
         .map(ResourceConfig::id)
@@ -38,9 +37,8 @@ public final class NeededInstances {
         && colocation.nodeAttribute() == null
         && configuration.resources().stream()
             .filter(service -> service.kind() != ResourceKind.CLONE)
-            .anyMatch(
-                service ->
-                    contains(service, primitive) && contains(service, colocation.dependent()));
+            .anyMatch(service ->
+                contains(service, primitive) && contains(service, colocation.dependent()));
   }
 
   private static boolean isPlainClone(ResourceConfig resource) {

@@ -114,10 +114,9 @@ final class NotificationCheck {
         .filter(round -> round.members().contains(node))
         .flatMap(round -> round.decision().assessment().primitives())
         .filter(instance -> instance.activeOn().contains(node))
-        .filter(
-            instance ->
-                instance.baseName().equals(operation.service())
-                    || instance.id().equals(operation.service()))
+        .filter(instance ->
+            instance.baseName().equals(operation.service())
+                || instance.id().equals(operation.service()))
         .allMatch(instance -> instance.managed() && !instance.blocked());
   }
 
@@ -129,12 +128,11 @@ final class NotificationCheck {
   private boolean isNotified(PerformedAction operation, Notification expected, String node) {
     Map<String, String> variables = Notification.variables(operation.meta());
     return actions.stream()
-        .anyMatch(
-            candidate ->
-                node.equals(candidate.action().node())
-                    && expected.equals(Notification.of(candidate.meta()))
-                    && (operation.isResultLost()
-                        || !candidate.startTime().isBefore(operation.endTime()))
-                    && variables.equals(Notification.variables(candidate.meta())));
+        .anyMatch(candidate ->
+            node.equals(candidate.action().node())
+                && expected.equals(Notification.of(candidate.meta()))
+                && (operation.isResultLost()
+                    || !candidate.startTime().isBefore(operation.endTime()))
+                && variables.equals(Notification.variables(candidate.meta())));
   }
 }

@@ -24,10 +24,9 @@ final class QuorumCheck {
   static List<Violation> findViolations(StepReport step) {
     // The report has only the last configuration of the step.
     if (step.appliedEvents().stream()
-        .anyMatch(
-            applied ->
-                applied.time().isAfter(step.startTime())
-                    && applied.event() instanceof ConfigurationChange.ClusterOptions)) {
+        .anyMatch(applied ->
+            applied.time().isAfter(step.startTime())
+                && applied.event() instanceof ConfigurationChange.ClusterOptions)) {
       return List.of();
     }
     Violation.Kind kind = Violation.Kind.ACTION_WITHOUT_QUORUM;
@@ -60,12 +59,11 @@ final class QuorumCheck {
   private static boolean fencesLostMember(DecisionRound round, Action action) {
     return action.kind() == ExecutorKind.FENCE
         && round.decision().assessment().nodes().stream()
-            .anyMatch(
-                node ->
-                    node.name().equals(action.node())
-                        && node.kind() == NodeKind.MEMBER
-                        && !node.online()
-                        && !round.members().contains(node.name()));
+            .anyMatch(node ->
+                node.name().equals(action.node())
+                    && node.kind() == NodeKind.MEMBER
+                    && !node.online()
+                    && !round.members().contains(node.name()));
   }
 
   private static boolean startsStoppedResource(DecisionRound round, PerformedAction performed) {
@@ -77,9 +75,8 @@ final class QuorumCheck {
             .decision()
             .assessment()
             .primitives()
-            .anyMatch(
-                resource ->
-                    resource.id().equals(action.resource()) && resource.activeOn().isEmpty());
+            .anyMatch(resource ->
+                resource.id().equals(action.resource()) && resource.activeOn().isEmpty());
   }
 
   private static String describe(DecisionRound round, Action action) {

@@ -28,14 +28,12 @@ final class ReasonSummary {
     List<String> shown = new ArrayList<>();
     reasons.stream()
         .sorted(
-            Comparator.comparingLong(
-                reason ->
-                    -words.stream().filter(reason.toLowerCase(Locale.ROOT)::contains).count()))
+            Comparator.comparingLong(reason ->
+                -words.stream().filter(reason.toLowerCase(Locale.ROOT)::contains).count()))
         .limit(MAX_REASONS)
-        .forEach(
-            reason ->
-                shown.add(
-                    reason.length() > MAX_LENGTH ? reason.substring(0, MAX_LENGTH) + "…" : reason));
+        .forEach(reason ->
+            shown.add(
+                reason.length() > MAX_LENGTH ? reason.substring(0, MAX_LENGTH) + "…" : reason));
     if (reasons.size() > MAX_REASONS) {
       shown.add("and " + (reasons.size() - MAX_REASONS) + " more (see `--explain`)");
     }

@@ -98,15 +98,12 @@ final class SafetyChecks {
   /** Returns the machine of each promoted instance of a primitive. */
   private static List<String> promotedOn(Map<String, Map<String, Role>> running, String primitive) {
     List<String> machines = new ArrayList<>();
-    running.forEach(
-        (machine, services) ->
-            services.forEach(
-                (service, role) -> {
-                  if (role == Role.PROMOTED
-                      && InstanceName.primitiveOf(service).equals(primitive)) {
-                    machines.add(machine);
-                  }
-                }));
+    running.forEach((machine, services) ->
+        services.forEach((service, role) -> {
+          if (role == Role.PROMOTED && InstanceName.primitiveOf(service).equals(primitive)) {
+            machines.add(machine);
+          }
+        }));
     return machines;
   }
 

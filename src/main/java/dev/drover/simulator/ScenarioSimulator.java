@@ -94,11 +94,10 @@ public final class ScenarioSimulator {
   private void startServices(RecordedResourceNames names, ResourceAssessment resource) {
     resource
         .roles()
-        .forEach(
-            (node, role) -> {
-              String service = names.agentName(resource.id());
-              machines.setRole(node, service, role, service + " runs on " + node, false);
-            });
+        .forEach((node, role) -> {
+          String service = names.agentName(resource.id());
+          machines.setRole(node, service, role, service + " runs on " + node, false);
+        });
   }
 
   /** Simulates all steps of a scenario. */
@@ -294,11 +293,10 @@ public final class ScenarioSimulator {
             .pair()
             .findWait(partition)
             .map(wait -> wait.toProblem(world.pair().partnerOf(partition.members().get(0))))
-            .map(
-                wait ->
-                    decision.withExplanation(
-                        new WaitingPairExplanation(
-                            decision.explanation(), decision.assessment(), wait)))
+            .map(wait ->
+                decision.withExplanation(
+                    new WaitingPairExplanation(
+                        decision.explanation(), decision.assessment(), wait)))
             .orElse(decision);
     return new PartitionView(partition.members(), partition.state(), explained);
   }

@@ -66,10 +66,9 @@ final class SharedNodeChecks {
           limit.resources().isEmpty()
               ? running.get(node).keySet().stream().filter(this::isNoFencingDevice).toList()
               : limit.resources().stream()
-                  .filter(
-                      resource ->
-                          services(resource).stream()
-                              .anyMatch(service -> nodes(running, service).contains(node)))
+                  .filter(resource ->
+                      services(resource).stream()
+                          .anyMatch(service -> nodes(running, service).contains(node)))
                   .toList();
       if ((limit.node() == null || limit.node().equals(node)) && resources.size() > limit.count()) {
         return Optional.of(node + " runs " + String.join(", ", resources));

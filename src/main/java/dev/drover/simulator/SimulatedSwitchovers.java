@@ -27,19 +27,17 @@ final class SimulatedSwitchovers {
   Configuration begin(ScenarioEvent.Switchover request, Configuration configuration) {
     String service =
         configuration.resources().stream()
-            .filter(
-                top ->
-                    top.selfAndDescendants().anyMatch(each -> each.id().equals(request.resource())))
+            .filter(top ->
+                top.selfAndDescendants().anyMatch(each -> each.id().equals(request.resource())))
             .map(ResourceConfig::id)
             .findFirst()
             .orElse(request.resource());
     List<Map.Entry<String, Role>> places =
         ServiceNames.primitivesOf(configuration, service)
-            .flatMap(
-                part ->
-                    SimulatedMachines.rolesByMachine(world.machines().runningServices(), part)
-                        .entrySet()
-                        .stream())
+            .flatMap(part ->
+                SimulatedMachines.rolesByMachine(world.machines().runningServices(), part)
+                    .entrySet()
+                    .stream())
             .filter(place -> place.getValue() != Role.UNPROMOTED)
             .distinct()
             .toList();

@@ -41,10 +41,9 @@ final class StopUnderneathCheck {
         if (order.first().task().isStopOrDemote() && order.next().task().isStopOrDemote()) {
           stuck.stream()
               .filter(resource -> resource.baseName().equals(order.first().resource()))
-              .flatMap(
-                  resource ->
-                      round.performedActions().stream()
-                          .flatMap(performed -> check(step, order, resource, performed).stream()))
+              .flatMap(resource ->
+                  round.performedActions().stream()
+                      .flatMap(performed -> check(step, order, resource, performed).stream()))
               .forEach(violations::add);
         }
       }
@@ -75,18 +74,17 @@ final class StopUnderneathCheck {
         .filter(dependent.activeOn()::contains)
         .filter(node -> isLast || node.equals(action.node()))
         .findFirst()
-        .map(
-            node ->
-                new Violation(
-                    Violation.Kind.STOPPED_UNDERNEATH,
-                    base,
-                    List.of(base, dependent.baseName()),
-                    "%s began although %s must %s first and still runs on %s"
-                        .formatted(
-                            PerformedActionLog.describe(action),
-                            dependent.baseName(),
-                            order.first().task() == Task.STOP ? "stop" : "be demoted",
-                            node)));
+        .map(node ->
+            new Violation(
+                Violation.Kind.STOPPED_UNDERNEATH,
+                base,
+                List.of(base, dependent.baseName()),
+                "%s began although %s must %s first and still runs on %s"
+                    .formatted(
+                        PerformedActionLog.describe(action),
+                        dependent.baseName(),
+                        order.first().task() == Task.STOP ? "stop" : "be demoted",
+                        node)));
   }
 
   /** Returns the nodes on which a stop or demotion has yet to happen. */

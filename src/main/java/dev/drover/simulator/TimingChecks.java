@@ -59,11 +59,10 @@ final class TimingChecks {
 
   Optional<String> check(ActionNotDoneWithin expected) {
     return actionLog.find(expected.action()).stream()
-        .filter(
-            attempt ->
-                delayOf(attempt, expected.after())
-                    .filter(delay -> delay.compareTo(expected.within()) < 0)
-                    .isPresent())
+        .filter(attempt ->
+            delayOf(attempt, expected.after())
+                .filter(delay -> delay.compareTo(expected.within()) < 0)
+                .isPresent())
         .findFirst()
         .map(attempt -> describeDelay(attempt, expected.after()));
   }

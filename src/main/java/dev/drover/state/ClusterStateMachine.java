@@ -217,10 +217,9 @@ public final class ClusterStateMachine {
             .filter(each -> recorded.isEmpty() || !EligibilityRecord.isPart(each))
             .map(ConfigurationOverride::describe),
         recorded.stream()
-            .map(
-                primitive ->
-                    EligibilityRecord.of(result, primitive)
-                        .describeChangeFrom(EligibilityRecord.of(snapshot.overrides(), primitive)))
+            .map(primitive ->
+                EligibilityRecord.of(result, primitive)
+                    .describeChangeFrom(EligibilityRecord.of(snapshot.overrides(), primitive)))
             .flatMap(Optional::stream));
   }
 

@@ -468,15 +468,14 @@ public record ConfigurationOverride(
       List<LocationConstraint> locations = new ArrayList<>(configuration.locations());
       overrides.stream()
           .filter(override -> override.kind() == ConfigurationOverride.Kind.LOCATION)
-          .forEach(
-              override -> {
-                if (override.restartRecord() != null) {
-                  locations.addAll(override.restartRecord().toBans(override.target()));
-                } else if (!override.onlyMarksWatch()) {
-                  locations.add(location(override, file));
-                }
-                locations.addAll(SwitchoverLocations.accompanying(override));
-              });
+          .forEach(override -> {
+            if (override.restartRecord() != null) {
+              locations.addAll(override.restartRecord().toBans(override.target()));
+            } else if (!override.onlyMarksWatch()) {
+              locations.add(location(override, file));
+            }
+            locations.addAll(SwitchoverLocations.accompanying(override));
+          });
       return ConfigurationSettings.replaceSets(configuration, this::withOverrides)
           .withLocations(locations);
     }

@@ -197,11 +197,12 @@ public record EligibilityRecord(
   /** Tells an operator that the record was voided, and what to do. */
   public String explainVoiding() {
     return """
-        The record of the nodes that are eligible for the promotion of %1$s may be outdated, so it \
-        was voided. A primary that still runs renews it. Otherwise the servers compare their data, \
-        once all of them run
-        hint: if %1$s has no primary and a server cannot return, find the node with the latest \
-        data, and run `drover resource accept-data %1$s NODE`"""
+    The record of the nodes that are eligible for the promotion of %1$s may be outdated, so it \
+    was voided. A primary that still runs renews it. Otherwise the servers compare their data, \
+    once all of them run
+    hint: if %1$s has no primary and a server cannot return, find the node with the latest \
+    data, and run `drover resource accept-data %1$s NODE`\
+    """
         .formatted(primitive);
   }
 }

@@ -31,11 +31,10 @@ public final class ListedNodes {
     }
     List<NodeConfig> nodes = new ArrayList<>(file.nodes());
     Set<String> known = remoteNodes(file);
-    nodes.removeIf(
-        node ->
-            list.certifiedSince().containsKey(node.name())
-                && !known.contains(node.name())
-                && !runsResources(list, node.name()));
+    nodes.removeIf(node ->
+        list.certifiedSince().containsKey(node.name())
+            && !known.contains(node.name())
+            && !runsResources(list, node.name()));
     nodes.forEach(node -> known.add(node.name()));
     for (String name : list.certifiedSince().keySet()) {
       if (runsResources(list, name) && !known.contains(name)) {
@@ -55,28 +54,25 @@ public final class ListedNodes {
     Set<String> names = new HashSet<>();
     configuration
         .allResources()
-        .forEach(
-            resource -> {
-              AgentId agent = resource.agent();
-              if (agent != null && agent.isRemoteConnection()) {
-                names.add(resource.id());
-              }
-              ResourceConfig.GuestNodeConfig.of(resource)
-                  .ifPresent(guest -> names.add(guest.node()));
-            });
+        .forEach(resource -> {
+          AgentId agent = resource.agent();
+          if (agent != null && agent.isRemoteConnection()) {
+            names.add(resource.id());
+          }
+          ResourceConfig.GuestNodeConfig.of(resource).ifPresent(guest -> names.add(guest.node()));
+        });
     return names;
   }
 
   /** Returns the overrides that are not about a removed node. */
   static List<ConfigurationOverride> retain(List<ConfigurationOverride> overrides, NodeList list) {
     return overrides.stream()
-        .filter(
-            override ->
-                switch (override.kind()) {
-                  case NODE_ATTRIBUTE -> !list.wasRemoved(override.target());
-                  case LOCATION -> !list.wasRemoved(override.name());
-                  case RESOURCE_OPTION, CLUSTER_OPTION -> true;
-                })
+        .filter(override ->
+            switch (override.kind()) {
+              case NODE_ATTRIBUTE -> !list.wasRemoved(override.target());
+              case LOCATION -> !list.wasRemoved(override.name());
+              case RESOURCE_OPTION, CLUSTER_OPTION -> true;
+            })
         .toList();
   }
 }

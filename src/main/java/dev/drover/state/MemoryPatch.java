@@ -51,12 +51,11 @@ public record MemoryPatch(
         return null;
       }
       Map<String, V> changed = new TreeMap<>();
-      after.forEach(
-          (key, value) -> {
-            if (before == null || !value.equals(before.get(key))) {
-              changed.put(key, value);
-            }
-          });
+      after.forEach((key, value) -> {
+        if (before == null || !value.equals(before.get(key))) {
+          changed.put(key, value);
+        }
+      });
       boolean removesNone = before != null && after.keySet().containsAll(before.keySet());
       return new MapPatch<>(
           changed, removesNone ? null : after.keySet().stream().sorted().toList());

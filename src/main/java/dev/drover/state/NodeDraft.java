@@ -230,12 +230,11 @@ public final class NodeDraft implements NodeFlags {
   private static void copyChanges(
       Map<String, String> before, Map<String, String> after, Map<String, String> target) {
     before.keySet().stream().filter(name -> !after.containsKey(name)).forEach(target::remove);
-    after.forEach(
-        (name, value) -> {
-          if (!value.equals(before.get(name))) {
-            target.put(name, value);
-          }
-        });
+    after.forEach((name, value) -> {
+      if (!value.equals(before.get(name))) {
+        target.put(name, value);
+      }
+    });
   }
 
   /** Returns the names under which the node's history records resources. */
@@ -417,20 +416,18 @@ public final class NodeDraft implements NodeFlags {
     // The history is all that shows an arrival if the node is never probed.
     histories.values().stream()
         .filter(history -> history.attributes().containsKey(ResourceHistory.MIGRATION_SOURCE))
-        .forEach(
-            history ->
-                history
-                    .operations()
-                    .values()
-                    .removeIf(operation -> operation.runningTask() == Task.MIGRATE_FROM));
+        .forEach(history ->
+            history
+                .operations()
+                .values()
+                .removeIf(operation -> operation.runningTask() == Task.MIGRATE_FROM));
     histories
         .entrySet()
-        .removeIf(
-            each ->
-                !isLocked(each.getValue())
-                    && !resumed.contains(each.getKey())
-                    && each.getValue().operations().values().stream()
-                        .anyMatch(operation -> operation.runningTask() != null));
+        .removeIf(each ->
+            !isLocked(each.getValue())
+                && !resumed.contains(each.getKey())
+                && each.getValue().operations().values().stream()
+                    .anyMatch(operation -> operation.runningTask() != null));
     for (History history : histories.values()) {
       history.endRecurring(operation -> true);
       history.attributes().put(ResourceHistory.PROBE_AGAIN, "1");
@@ -457,11 +454,10 @@ public final class NodeDraft implements NodeFlags {
     }
     histories
         .entrySet()
-        .removeIf(
-            each ->
-                !running.contains(each.getKey())
-                    && !isFailedInMaintenance(each.getKey())
-                    && !isLocked(each.getValue()));
+        .removeIf(each ->
+            !running.contains(each.getKey())
+                && !isFailedInMaintenance(each.getKey())
+                && !isLocked(each.getValue()));
     attributes.remove("shutdown");
     set(NodeFlag.LEFT_RUNNING, true);
   }

@@ -168,10 +168,8 @@ public final class OperationHistoryWriter {
     if (entry.task.isStopOrDemote()) {
       node.operations(entry.historyName).stream()
           .filter(last -> last.id().equals(recordId(entry)))
-          .forEach(
-              last ->
-                  node.recordOperation(
-                      entry.historyName, entry.agent, last.followedBy(entry.task)));
+          .forEach(last ->
+              node.recordOperation(entry.historyName, entry.agent, last.followedBy(entry.task)));
     }
     if (ACTIVATING.contains(entry.task)) {
       putRecord(node, entry, recordId(entry), -1, PENDING, attributes, now);

@@ -45,11 +45,10 @@ public final class StatusDraft {
     ReportedClusterStatus old = state.status();
     // unchanged nodes keep their object, which makes comparing many nodes fast
     List<NodeState> states = new ArrayList<>(nodes.size());
-    nodes.forEach(
-        (name, node) -> {
-          NodeDraft draft = changed.get(name);
-          states.add(draft == null ? node : draft.toState());
-        });
+    nodes.forEach((name, node) -> {
+      NodeDraft draft = changed.get(name);
+      states.add(draft == null ? node : draft.toState());
+    });
     ReportedClusterStatus status =
         new ReportedClusterStatus(
             hasQuorum,

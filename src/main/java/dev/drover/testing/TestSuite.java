@@ -266,13 +266,12 @@ public final class TestSuite {
   /** Prints each failure as soon as those before it are known. */
   private void run(List<Test> tests, Scheduler scheduler, BooleanSupplier isCancelled) {
     tests.parallelStream()
-        .map(
-            test -> {
-              if (test.result == null && !isCancelled.getAsBoolean()) {
-                test.result = run(test, scheduler);
-              }
-              return test;
-            })
+        .map(test -> {
+          if (test.result == null && !isCancelled.getAsBoolean()) {
+            test.result = run(test, scheduler);
+          }
+          return test;
+        })
         .forEachOrdered(this::report);
   }
 

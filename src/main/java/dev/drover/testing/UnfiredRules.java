@@ -40,11 +40,10 @@ public final class UnfiredRules {
         Objects.requireNonNull(conditions.get(rule.name())).stream()
             .skip(coverage.countTrueConditions(rule))
             .findFirst()
-            .ifPresent(
-                condition ->
-                    text.append(
-                        "    never true: %s (line %d)\n"
-                            .formatted(condition.text(), condition.line())));
+            .ifPresent(condition ->
+                text.append(
+                    "    never true: %s (line %d)\n"
+                        .formatted(condition.text(), condition.line())));
       } else {
         text.append("    its directory is not a stage\n");
       }

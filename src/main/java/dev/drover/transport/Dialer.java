@@ -86,17 +86,16 @@ public final class Dialer implements AutoCloseable {
     if (!isClosed) {
       ChannelFuture attempt = bootstrap.connect(lookup.getAndRefresh());
       channel = attempt.channel();
-      attempt.addListener(
-          result -> {
-            if (!result.isSuccess()) {
-              String detail =
-                  "`" + expectedPeer.uri() + "`: " + ExceptionClassifier.detail(result.cause());
-              scheduleReconnect();
-              connectionListener.connectFailed(
-                  new Disconnection(
-                      DisconnectReason.UNREACHABLE, SocketAddresses.format(address), null, detail));
-            }
-          });
+      attempt.addListener(result -> {
+        if (!result.isSuccess()) {
+          String detail =
+              "`" + expectedPeer.uri() + "`: " + ExceptionClassifier.detail(result.cause());
+          scheduleReconnect();
+          connectionListener.connectFailed(
+              new Disconnection(
+                  DisconnectReason.UNREACHABLE, SocketAddresses.format(address), null, detail));
+        }
+      });
     }
   }
 

@@ -100,15 +100,13 @@ public record Verification(
             .map(finding -> List.of(finding.subject(), finding.partName()))
             .collect(Collectors.toSet());
     List<Finding> all = new ArrayList<>(ofRules);
-    all.removeIf(
-        finding ->
-            finding.check().equals("signer-without-handover")
-                && hasIneffectiveHandover(finding.subject(), ofSettings));
+    all.removeIf(finding ->
+        finding.check().equals("signer-without-handover")
+            && hasIneffectiveHandover(finding.subject(), ofSettings));
     ofSettings.stream()
-        .filter(
-            finding ->
-                finding.check().equals(IneffectiveSettings.PROTECTION_ABSENT)
-                    || !unknown.contains(List.of(finding.subject(), finding.partName())))
+        .filter(finding ->
+            finding.check().equals(IneffectiveSettings.PROTECTION_ABSENT)
+                || !unknown.contains(List.of(finding.subject(), finding.partName())))
         .forEach(all::add);
     return all;
   }
@@ -116,10 +114,9 @@ public record Verification(
   private static boolean hasIneffectiveHandover(String resource, List<Finding> ofSettings) {
     return ofSettings.stream()
         .filter(finding -> finding.check().equals(IneffectiveSettings.PROTECTION_ABSENT))
-        .anyMatch(
-            finding ->
-                finding.subject().equals(resource)
-                    && finding.partName().matches(".*(handover|margin).*"));
+        .anyMatch(finding ->
+            finding.subject().equals(resource)
+                && finding.partName().matches(".*(handover|margin).*"));
   }
 
   private static Verification summarize(

@@ -63,14 +63,13 @@ public final class VerificationReport {
                 each -> List.of(each.finding().check(), each.reason()),
                 LinkedHashMap::new,
                 Collectors.mapping(each -> each.finding().subject(), Collectors.toList())))
-        .forEach(
-            (key, subjects) ->
-                lines.add(
-                    "suppressed: [%s]%s: %s"
-                        .formatted(
-                            key.get(0),
-                            subjects.contains("") ? "" : " " + FindingText.names(subjects),
-                            key.get(1))));
+        .forEach((key, subjects) ->
+            lines.add(
+                "suppressed: [%s]%s: %s"
+                    .formatted(
+                        key.get(0),
+                        subjects.contains("") ? "" : " " + FindingText.names(subjects),
+                        key.get(1))));
     verification.unchecked().forEach(line -> lines.add("not checked: " + line));
     if (!verification.findings().isEmpty()) {
       lines.add("`drover explain ID` says more about an id in brackets.");

@@ -38,29 +38,25 @@ record PerformanceTarget(String description, String measured, boolean met) {
   static List<PerformanceTarget> forSizes(List<Measurement> measurements) {
     List<PerformanceTarget> targets = new ArrayList<>();
     find(measurements, SMALL, ClusterSituation.FIRST_PLACEMENT)
-        .ifPresent(
-            measurement ->
-                targets.add(
-                    new PerformanceTarget(
-                        "1 000 primitives, first placement, in 1/20 of Pacemaker's time",
-                        "1/" + Markdown.factor(measurement.ratio()),
-                        measurement.ratio() >= MIN_SPEEDUP)));
+        .ifPresent(measurement ->
+            targets.add(
+                new PerformanceTarget(
+                    "1 000 primitives, first placement, in 1/20 of Pacemaker's time",
+                    "1/" + Markdown.factor(measurement.ratio()),
+                    measurement.ratio() >= MIN_SPEEDUP)));
     for (ClusterSituation situation : ClusterSituation.values()) {
       find(measurements, LARGEST, situation)
-          .ifPresent(
-              measurement ->
-                  targets.add(
-                      new PerformanceTarget(
-                          "10 000 primitives on 100 nodes, "
-                              + situation.label()
-                              + ", in 10 s and 4 GB",
-                          measurement.drover().hasTimes()
-                              ? Markdown.time(measurement.droverSeconds())
-                                  + ", "
-                                  + Markdown.megabytes(measurement.drover().peakBytes())
-                              : measurement.drover().failure(),
-                          measurement.droverSeconds() <= MAX_SECONDS
-                              && measurement.drover().peakBytes() <= MAX_BYTES)));
+          .ifPresent(measurement ->
+              targets.add(
+                  new PerformanceTarget(
+                      "10 000 primitives on 100 nodes, " + situation.label() + ", in 10 s and 4 GB",
+                      measurement.drover().hasTimes()
+                          ? Markdown.time(measurement.droverSeconds())
+                              + ", "
+                              + Markdown.megabytes(measurement.drover().peakBytes())
+                          : measurement.drover().failure(),
+                      measurement.droverSeconds() <= MAX_SECONDS
+                          && measurement.drover().peakBytes() <= MAX_BYTES)));
       for (int nodes : nodesWithGrowth(measurements)) {
         double growth = growth(measurements, nodes, situation, Measurement::droverSeconds);
         targets.add(

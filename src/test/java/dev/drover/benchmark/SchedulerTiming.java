@@ -44,10 +44,9 @@ record SchedulerTiming(
 
   private static Map<String, Double> medians(List<Map<String, Double>> runs) {
     Map<String, List<Double>> byName = new TreeMap<>();
-    runs.forEach(
-        run ->
-            run.forEach(
-                (name, value) -> byName.computeIfAbsent(name, n -> new ArrayList<>()).add(value)));
+    runs.forEach(run ->
+        run.forEach(
+            (name, value) -> byName.computeIfAbsent(name, n -> new ArrayList<>()).add(value)));
     Map<String, Double> medians = new TreeMap<>();
     byName.forEach((name, values) -> medians.put(name, median(values)));
     return medians;

@@ -37,14 +37,13 @@ record ConfigurationMeaning(Set<String> ids, boolean ordersResources) {
   List<String> describe(Configuration configuration) {
     List<String> lines = new ArrayList<>();
     fields(configuration)
-        .forEach(
-            (section, value) -> {
-              List<?> items = value instanceof List<?> list ? list : List.of(value);
-              Stream<String> described = items.stream().map(item -> section + " " + item);
-              lines.addAll(
-                  (section.equals("resources") && !ordersResources ? described.sorted() : described)
-                      .toList());
-            });
+        .forEach((section, value) -> {
+          List<?> items = value instanceof List<?> list ? list : List.of(value);
+          Stream<String> described = items.stream().map(item -> section + " " + item);
+          lines.addAll(
+              (section.equals("resources") && !ordersResources ? described.sorted() : described)
+                  .toList());
+        });
     return lines;
   }
 

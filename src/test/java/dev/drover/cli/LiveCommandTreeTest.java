@@ -186,11 +186,10 @@ class LiveCommandTreeTest {
     }
     if (words.contains(EXAMPLE_INDEX)) {
       String checkpoints = assertRun("-", "config", "checkpoint");
-      words.replaceAll(
-          word ->
-              word.equals(EXAMPLE_INDEX)
-                  ? checkpoints.lines().toList().get(1).replaceFirst("-.*", "")
-                  : word);
+      words.replaceAll(word ->
+          word.equals(EXAMPLE_INDEX)
+              ? checkpoints.lines().toList().get(1).replaceFirst("-.*", "")
+              : word);
     }
     return words;
   }

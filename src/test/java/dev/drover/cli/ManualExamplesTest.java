@@ -103,10 +103,8 @@ class ManualExamplesTest {
     for (ManualPage page : ManualPage.readAll()) {
       commands(page)
           .filter(command -> !command.showsUsageError())
-          .forEach(
-              command ->
-                  assertDoesNotThrow(
-                      () -> command.example().parse(), page + ": " + command.line()));
+          .forEach(command ->
+              assertDoesNotThrow(() -> command.example().parse(), page + ": " + command.line()));
     }
   }
 

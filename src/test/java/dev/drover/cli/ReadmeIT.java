@@ -124,12 +124,12 @@ final class ReadmeIT {
     Result result =
         runInCopy(
             """
-        ./drover config convert scenarios/validator/cluster.yaml >cib.xml
-        sed -i 's|scenarios/validator/cluster.yaml"|cib.xml"\\nAnd all members are up|' hot.feature
-        ./drover explore cib.xml
-        ./drover why validator --rules mine hot.feature
-        ./drover test --rules mine hot.feature
-        """);
+            ./drover config convert scenarios/validator/cluster.yaml >cib.xml
+            sed -i 's|scenarios/validator/cluster.yaml"|cib.xml"\\nAnd all members are up|' hot.feature
+            ./drover explore cib.xml
+            ./drover why validator --rules mine hot.feature
+            ./drover test --rules mine hot.feature
+            """);
     assertThat(result.output())
         .containsSubsequence("moves to node2", "validator runs on node2", "1 scenario passed");
   }

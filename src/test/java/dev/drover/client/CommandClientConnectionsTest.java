@@ -117,10 +117,9 @@ class CommandClientConnectionsTest {
 
   @Test
   void givesUpOnAnAttemptThatNeverEnds() {
-    assertThatThrownBy(
-            () ->
-                new CommandClientConnections(() -> "rejected")
-                    .awaitConnection(1, Duration.ZERO, Duration.ofMillis(10)))
+    assertThatThrownBy(() ->
+            new CommandClientConnections(() -> "rejected")
+                .awaitConnection(1, Duration.ZERO, Duration.ofMillis(10)))
         .hasMessageContaining("none is reachable");
   }
 

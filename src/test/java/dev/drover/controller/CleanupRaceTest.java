@@ -19,9 +19,9 @@ class CleanupRaceTest {
   private static final String CLUSTER =
       EMPTY
           + """
-      resources:
-        - {primitive: web, agent: "ocf:test:web", operations: {monitor: 10s}}
-      """;
+          resources:
+            - {primitive: web, agent: "ocf:test:web", operations: {monitor: 10s}}
+          """;
 
   @Test
   void failedServiceStaysActiveAndLosesItsMonitor() throws Exception {

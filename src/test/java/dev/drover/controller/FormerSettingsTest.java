@@ -207,14 +207,14 @@ class FormerSettingsTest {
 
   private static String promotable(String name, String operations, String defaults) {
     return """
-        nodes: {a: {attributes: {master-worker: 10}}, b: {attributes: {master-jobs: 10}}}
-        defaults: {operation: {%3$s}}
-        resources:
-          - {primitive: power, agent: "stonith:fence_test"}
-          - clone: %1$s-clone
-            options: {promotable: true}
-            of: {primitive: %1$s, agent: "ocf:test:%1$s", operations: {%2$s}}
-        """
+    nodes: {a: {attributes: {master-worker: 10}}, b: {attributes: {master-jobs: 10}}}
+    defaults: {operation: {%3$s}}
+    resources:
+      - {primitive: power, agent: "stonith:fence_test"}
+      - clone: %1$s-clone
+        options: {promotable: true}
+        of: {primitive: %1$s, agent: "ocf:test:%1$s", operations: {%2$s}}
+    """
         .formatted(name, operations, defaults);
   }
 

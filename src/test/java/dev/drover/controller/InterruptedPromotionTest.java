@@ -149,10 +149,8 @@ class InterruptedPromotionTest {
     assertEquals(
         List.of("db on a: promote succeeded", "address on a: start succeeded"),
         predecessor.events.stream()
-            .filter(
-                line ->
-                    line.endsWith("promote succeeded")
-                        || line.equals("address on a: start succeeded"))
+            .filter(line ->
+                line.endsWith("promote succeeded") || line.equals("address on a: start succeeded"))
             .toList());
   }
 

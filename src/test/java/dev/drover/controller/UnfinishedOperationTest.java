@@ -62,11 +62,10 @@ class UnfinishedOperationTest {
     start(state(DATABASE.formatted(false)));
     cluster.finishOperations();
 
-    change(
-        status -> {
-          status.node("a").attributes().put("standby", "true");
-          status.node("a").removeHistory("db");
-        });
+    change(status -> {
+      status.node("a").attributes().put("standby", "true");
+      status.node("a").removeHistory("db");
+    });
 
     cluster.finishOperationsExcept("monitor db a");
     assertFalse(cluster.events.contains("db on b: promote requested"), cluster.events::toString);
@@ -123,20 +122,19 @@ class UnfinishedOperationTest {
     start(
         ClusterFileReader.read(
             """
-        options: {no-quorum-policy: freeze}
-        nodes: [a, b]
-        resources: [%s, {primitive: power, agent: "stonith:fence_dummy"}]
-        """
+            options: {no-quorum-policy: freeze}
+            nodes: [a, b]
+            resources: [%s, {primitive: power, agent: "stonith:fence_dummy"}]
+            """
                 .formatted(DATABASE.formatted(true)),
             "cluster.yaml"));
     cluster.finishOperations();
     assertTrue(cluster.events.contains("db on a: promote succeeded"), cluster.events::toString);
 
-    change(
-        status -> {
-          status.setQuorum(false);
-          status.node("a").markLost();
-        });
+    change(status -> {
+      status.setQuorum(false);
+      status.node("a").markLost();
+    });
 
     assertEquals(List.of(), cluster.pendingOperationNames());
   }

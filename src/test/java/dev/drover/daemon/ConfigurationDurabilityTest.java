@@ -96,11 +96,10 @@ class ConfigurationDurabilityTest {
               new ConfigurationEditor("y", second, history));
       long begin = System.nanoTime();
       // Late changes are made up for, so that an election does not lower the rate.
-      editors.forEach(
-          editor -> {
-            long each = TimeUnit.MINUTES.toNanos(1) / CHANGES_PER_MINUTE.get(editor.name());
-            clock.scheduleAtFixedRate(editor::addChange, 0, each, TimeUnit.NANOSECONDS);
-          });
+      editors.forEach(editor -> {
+        long each = TimeUnit.MINUTES.toNanos(1) / CHANGES_PER_MINUTE.get(editor.name());
+        clock.scheduleAtFixedRate(editor::addChange, 0, each, TimeUnit.NANOSECONDS);
+      });
       int kills = 0;
       while (System.nanoTime() - begin < time.toNanos()
           || kills < minKills

@@ -136,12 +136,13 @@ class LargeClusterConsoleTest {
             + page.browser()
                 .evaluate(
                     """
-        import('./overview.js').then(({updateOverview}) => {
-          const start = performance.now();
-          updateOverview();
-          document.body.getBoundingClientRect();
-          return Math.round(performance.now() - start);
-        })"""));
+                    import('./overview.js').then(({updateOverview}) => {
+                      const start = performance.now();
+                      updateOverview();
+                      document.body.getBoundingClientRect();
+                      return Math.round(performance.now() - start);
+                    })\
+                    """));
     measure(
         "filter",
         () -> {
@@ -172,12 +173,12 @@ class LargeClusterConsoleTest {
     StringBuilder text =
         new StringBuilder(
             """
-        cluster: ring
-        nodes: %s
-        defaults: {resource: {resource-stickiness: 100}}
-        resources:
-          - {primitive: power, agent: "stonith:fence_ring", parameters: {pcmk_host_list: "%s"}}
-        """
+            cluster: ring
+            nodes: %s
+            defaults: {resource: {resource-stickiness: 100}}
+            resources:
+              - {primitive: power, agent: "stonith:fence_ring", parameters: {pcmk_host_list: "%s"}}
+            """
                 .formatted(NODES, String.join(",", NODES)));
     for (int group = 0; group < count / 3; group++) {
       text.append("  - group: shop%03d\n    members:\n".formatted(group));

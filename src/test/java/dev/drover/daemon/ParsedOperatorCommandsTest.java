@@ -98,7 +98,8 @@ class ParsedOperatorCommandsTest {
                 parameters: {slow: 180}
                 operations: {start: {timeout: 200s}}
             constraints:
-              - {locate: slow, on: a, score: 50}""");
+              - {locate: slow, on: a, score: 50}\
+            """);
     cluster.applyConfiguration(slow);
     cluster.waitUntil(
         "the slow service starts", () -> cluster.agentCalls().contains("start slow a"));
@@ -126,7 +127,8 @@ class ParsedOperatorCommandsTest {
         """
         These rules change what the cluster does:
           if a fails: web does not run: no available node may run it
-        hint: use `--force` to apply them anyway""",
+        hint: use `--force` to apply them anyway\
+        """,
         harmful.text());
     rules.put("force", "");
     assertEquals(0, cluster.sendCommand("policy-plan", rules).exitCode());
@@ -139,12 +141,11 @@ class ParsedOperatorCommandsTest {
   private static boolean isSleepProcessRunning(int seconds) {
     return ProcessHandle.current()
         .descendants()
-        .anyMatch(
-            process ->
-                process
-                    .info()
-                    .commandLine()
-                    .filter(line -> line.endsWith("sleep " + seconds))
-                    .isPresent());
+        .anyMatch(process ->
+            process
+                .info()
+                .commandLine()
+                .filter(line -> line.endsWith("sleep " + seconds))
+                .isPresent());
   }
 }

@@ -116,15 +116,14 @@ class SimulationMatchesClusterTest {
         .filter(action -> action.kind() == ExecutorKind.RESOURCE)
         // The daemon starts and monitors fencing devices itself, without a resource agent.
         .filter(action -> !String.valueOf(action.resource()).startsWith("fence-"))
-        .forEach(
-            action ->
-                operations.add(
-                    new ExecutedOperation(
-                        action.task() == Task.MONITOR && action.intervalMs() == 0
-                            ? "probe"
-                            : action.task().text(),
-                        String.valueOf(action.resource()),
-                        String.valueOf(action.node()))));
+        .forEach(action ->
+            operations.add(
+                new ExecutedOperation(
+                    action.task() == Task.MONITOR && action.intervalMs() == 0
+                        ? "probe"
+                        : action.task().text(),
+                    String.valueOf(action.resource()),
+                    String.valueOf(action.node()))));
     return operations;
   }
 

@@ -397,11 +397,10 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
     ClusterMember leader = daemon(awaitLeader()).member();
     leader
         .loop()
-        .execute(
-            () -> {
-              ActiveLeader activeLeader = leader.activeLeader();
-              isIdle.complete(activeLeader != null && !activeLeader.clusterController().isBusy());
-            });
+        .execute(() -> {
+          ActiveLeader activeLeader = leader.activeLeader();
+          isIdle.complete(activeLeader != null && !activeLeader.clusterController().isBusy());
+        });
     return isIdle.get(timeout.toSeconds(), TimeUnit.SECONDS);
   }
 
@@ -472,13 +471,11 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
     return daemons.values().stream()
         .filter(MemberDaemon.class::isInstance)
         .map(daemon -> ((MemberDaemon) daemon).member())
-        .allMatch(
-            member ->
-                CompletableFuture.supplyAsync(
-                        () -> member.replica() != null && member.replica().isComplete(),
-                        member.loop())
-                    .completeOnTimeout(false, 5, TimeUnit.SECONDS)
-                    .join());
+        .allMatch(member ->
+            CompletableFuture.supplyAsync(
+                    () -> member.replica() != null && member.replica().isComplete(), member.loop())
+                .completeOnTimeout(false, 5, TimeUnit.SECONDS)
+                .join());
   }
 
   /** Waits for a leader, applies a configuration, and waits until all running members vote. */

@@ -70,9 +70,8 @@ class OptionDefinitionsTest {
     assertThat(rules.filesByOption().keySet())
         .filteredOn(option -> option.matches("(cluster|resource|clone|group|operation) .*"))
         .isNotEmpty()
-        .allMatch(
-            option ->
-                known.contains(option) || known.contains(option.replace("resource ", "group ")));
+        .allMatch(option ->
+            known.contains(option) || known.contains(option.replace("resource ", "group ")));
   }
 
   /**
@@ -84,12 +83,11 @@ class OptionDefinitionsTest {
       TreeSet<String> quoting = rules.filesQuoting(option.name());
       rules
           .filesByOption()
-          .forEach(
-              (name, files) -> {
-                if (name.endsWith(" " + option.name())) {
-                  quoting.removeAll(files);
-                }
-              });
+          .forEach((name, files) -> {
+            if (name.endsWith(" " + option.name())) {
+              quoting.removeAll(files);
+            }
+          });
       assertEquals(Set.of(), quoting, option.name());
     }
   }
@@ -107,12 +105,11 @@ class OptionDefinitionsTest {
       assertEquals(Set.of(), rules.filesQuoting(name), name);
       String literal = "\"" + name + "\"";
       Pattern read = Pattern.compile("(?<!put\\()" + Pattern.quote(literal));
-      sources.forEach(
-          (file, text) -> {
-            // The plain search is much faster than the pattern, and excludes most files.
-            boolean isRead = text.contains(literal) && read.matcher(text).find();
-            assertFalse(isRead, () -> name + " is read by " + file);
-          });
+      sources.forEach((file, text) -> {
+        // The plain search is much faster than the pattern, and excludes most files.
+        boolean isRead = text.contains(literal) && read.matcher(text).find();
+        assertFalse(isRead, () -> name + " is read by " + file);
+      });
     }
   }
 

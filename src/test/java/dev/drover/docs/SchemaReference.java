@@ -32,12 +32,11 @@ final class SchemaReference {
     Map<String, JsonNode> keys = new LinkedHashMap<>();
     definitions.forEach(name -> collectFields("", root.requiredAt("/$defs/" + name), keys));
     StringBuilder table = new StringBuilder("| key | meaning |\n|---|---|\n");
-    keys.forEach(
-        (name, key) -> {
-          if (key.has("description")) {
-            table.append("| `%s` | %s |\n".formatted(name, describe(key)));
-          }
-        });
+    keys.forEach((name, key) -> {
+      if (key.has("description")) {
+        table.append("| `%s` | %s |\n".formatted(name, describe(key)));
+      }
+    });
     return table.toString();
   }
 
@@ -57,9 +56,8 @@ final class SchemaReference {
     Map<String, JsonNode> fields = new LinkedHashMap<>();
     collectFields("", object, fields);
     StringBuilder table = new StringBuilder("| field | type | meaning |\n|---|---|---|\n");
-    fields.forEach(
-        (name, field) ->
-            table.append("| `%s` | %s | %s |\n".formatted(name, type(field), describe(field))));
+    fields.forEach((name, field) ->
+        table.append("| `%s` | %s | %s |\n".formatted(name, type(field), describe(field))));
     return table.toString();
   }
 

@@ -30,15 +30,14 @@ final class StepReference {
       }
     }
     List<String> paragraphs = new ArrayList<>();
-    stepsByKey.forEach(
-        (key, steps) -> {
-          JsonNode definition = definition(schema, kind, key);
-          paragraphs.addAll(List.of("### " + key, codeBlock(steps)));
-          if (definition.has("title")) {
-            paragraphs.add("In YAML: " + definition.get("title").asText());
-          }
-          paragraphs.add(definition.required("description").asText());
-        });
+    stepsByKey.forEach((key, steps) -> {
+      JsonNode definition = definition(schema, kind, key);
+      paragraphs.addAll(List.of("### " + key, codeBlock(steps)));
+      if (definition.has("title")) {
+        paragraphs.add("In YAML: " + definition.get("title").asText());
+      }
+      paragraphs.add(definition.required("description").asText());
+    });
     paragraphs.addAll(List.of("### Other steps after " + kind.keyword(), codeBlock(otherSteps)));
     return String.join("\n\n", paragraphs);
   }

@@ -77,9 +77,8 @@ class KilledDaemonTest {
             eventLoop,
             reports::add);
     String service = "death-" + ProcessHandle.current().pid();
-    eventLoop.execute(
-        () ->
-            operationExecutor.startOperation(FakeResourceAgent.createAssignment("start", service)));
+    eventLoop.execute(() ->
+        operationExecutor.startOperation(FakeResourceAgent.createAssignment("start", service)));
     assertEquals(0, nextReport().result().exitCode());
     List<ProcessId> processIds = findProcesses(service);
     try {
@@ -87,11 +86,10 @@ class KilledDaemonTest {
           List.of(Long.parseLong(Files.readString(ocfRoot.resolve("pid")).strip())),
           processIds.stream().map(ProcessId::pid).toList(),
           "the daemon is found, but not the agent");
-      eventLoop.execute(
-          () ->
-              operationExecutor.startOperation(
-                  FakeResourceAgent.createAssignment(
-                      FakeResourceAgent.LEADER_TOKEN, "monitor", service, HOUR, "d1")));
+      eventLoop.execute(() ->
+          operationExecutor.startOperation(
+              FakeResourceAgent.createAssignment(
+                  FakeResourceAgent.LEADER_TOKEN, "monitor", service, HOUR, "d1")));
       assertEquals(0, nextReport().result().exitCode());
       assertTrue(watched.await(40, TimeUnit.SECONDS), "the process is watched before it is killed");
     } finally {

@@ -63,13 +63,12 @@ class PausedMonitorsTest {
 
   private List<String> describeReports() {
     return reports.stream()
-        .map(
-            operationReport ->
-                (operationReport.isMonitorChange() ? "change " : "")
-                    + operationReport.assignment().operation().entry().task()
-                    + (operationReport.result().status() == OperationResult.CANCELLED
-                        ? " cancelled"
-                        : " " + operationReport.result().exitCode()))
+        .map(operationReport ->
+            (operationReport.isMonitorChange() ? "change " : "")
+                + operationReport.assignment().operation().entry().task()
+                + (operationReport.result().status() == OperationResult.CANCELLED
+                    ? " cancelled"
+                    : " " + operationReport.result().exitCode()))
         .toList();
   }
 

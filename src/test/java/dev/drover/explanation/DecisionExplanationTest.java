@@ -35,12 +35,14 @@ class DecisionExplanationTest {
       """
       {clone: sites, of: {group: site, members: [
             {primitive: ip, agent: "ocf:pacemaker:Dummy"},
-            {primitive: page, agent: "ocf:pacemaker:Dummy", options: {is-managed: false}}]}}""";
+            {primitive: page, agent: "ocf:pacemaker:Dummy", options: {is-managed: false}}]}}\
+      """;
 
   private static final String BUNDLE =
       """
       {bundle: box, container: {engine: podman, image: "web:1", replicas: 1}, network: {ip-range-start: 192.0.2.10},
-            of: {primitive: inside, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}}""";
+            of: {primitive: inside, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}}\
+      """;
 
   private static Scheduler scheduler;
 

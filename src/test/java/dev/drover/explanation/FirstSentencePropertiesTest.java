@@ -37,11 +37,10 @@ class FirstSentencePropertiesTest {
   void holdAfterEachStepOfTheShippedScenarios() {
     List<String> violations =
         ScenarioRun.all().parallelStream()
-            .flatMap(
-                run ->
-                    run.reports().stream()
-                        .flatMap(step -> step.views().stream())
-                        .flatMap(view -> findViolations(run.name(), view.decision())))
+            .flatMap(run ->
+                run.reports().stream()
+                    .flatMap(step -> step.views().stream())
+                    .flatMap(view -> findViolations(run.name(), view.decision())))
             .toList();
     assertThat(violations).isEmpty();
   }
@@ -82,15 +81,13 @@ class FirstSentencePropertiesTest {
     Stream<String> circles =
         subjects
             .flatMap(subject -> explanation.answer(subject).stream())
-            .flatMap(
-                answer -> {
-                  String sentence = Sentences.first(answer);
-                  Set<String> names =
-                      Set.copyOf(
-                          List.of(answer.subject(), InstanceName.primitiveOf(answer.subject())));
-                  boolean isCircle = answer.state() != State.NODE && answer.reason().leadsTo(names);
-                  return isCircle || isTooLong(sentence) ? Stream.of(sentence) : Stream.empty();
-                });
+            .flatMap(answer -> {
+              String sentence = Sentences.first(answer);
+              Set<String> names =
+                  Set.copyOf(List.of(answer.subject(), InstanceName.primitiveOf(answer.subject())));
+              boolean isCircle = answer.state() != State.NODE && answer.reason().leadsTo(names);
+              return isCircle || isTooLong(sentence) ? Stream.of(sentence) : Stream.empty();
+            });
     return Stream.concat(circles, findLongSentencesOfStatus(explanation))
         .map(sentence -> input + ": " + sentence);
   }

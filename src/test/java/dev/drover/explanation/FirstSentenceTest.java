@@ -87,22 +87,20 @@ class FirstSentenceTest {
   @TestFactory
   Stream<DynamicTest> namesTheCause() {
     return TEXTS.entrySet().stream()
-        .flatMap(
-            scenario ->
-                EXPECTED
-                    .matcher(scenario.getValue())
-                    .results()
-                    .map(
-                        expected ->
-                            DynamicTest.dynamicTest(
-                                scenario.getKey() + ": " + expected.group(1),
-                                () ->
-                                    assertThat(
-                                            explanationOf(scenario.getKey())
-                                                .explainBriefly(expected.group(1))
-                                                .orElseThrow()
-                                                .sentence())
-                                        .isEqualTo(expected.group(2)))));
+        .flatMap(scenario ->
+            EXPECTED
+                .matcher(scenario.getValue())
+                .results()
+                .map(expected ->
+                    DynamicTest.dynamicTest(
+                        scenario.getKey() + ": " + expected.group(1),
+                        () ->
+                            assertThat(
+                                    explanationOf(scenario.getKey())
+                                        .explainBriefly(expected.group(1))
+                                        .orElseThrow()
+                                        .sentence())
+                                .isEqualTo(expected.group(2)))));
   }
 
   @Test
@@ -145,18 +143,18 @@ class FirstSentenceTest {
         run(
             SchedulerLoader.create(SCENARIOS.resolveSibling("policy")),
             """
-        scenario: fails
-        cluster:
-          nodes: [n1, n2]
-          resources:
-            - {primitive: frail, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
-            - {primitive: pdu, agent: "stonith:fence_xvm"}
-          constraints:
-            - {locate: frail, on: n1, score: 50}
-        steps:
-          - when: []
-          - when: [fails: {resource: frail, operation: monitor, on: n1, code: 7}]
-        """);
+            scenario: fails
+            cluster:
+              nodes: [n1, n2]
+              resources:
+                - {primitive: frail, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+                - {primitive: pdu, agent: "stonith:fence_xvm"}
+              constraints:
+                - {locate: frail, on: n1, score: 50}
+            steps:
+              - when: []
+              - when: [fails: {resource: frail, operation: monitor, on: n1, code: 7}]
+            """);
     assertThat(explanation.explainBriefly("frail").orElseThrow().sentence())
         .contains("bans it from n1 (one failure), because its monitor on n1 failed");
   }
@@ -262,17 +260,17 @@ class FirstSentenceTest {
         run(
             SchedulerLoader.create(SCENARIOS.resolveSibling("policy")),
             """
-        scenario: waits
-        cluster:
-          nodes: [n1, n2]
-          resources:
-            - {primitive: held, agent: "ocf:pacemaker:Dummy"}
-            - {primitive: banned, agent: "ocf:pacemaker:Dummy"}
-            - {primitive: pdu, agent: "stonith:fence_xvm"}
-        steps:
-          - when: []
-          - when: [loses-power: n1]
-        """);
+            scenario: waits
+            cluster:
+              nodes: [n1, n2]
+              resources:
+                - {primitive: held, agent: "ocf:pacemaker:Dummy"}
+                - {primitive: banned, agent: "ocf:pacemaker:Dummy"}
+                - {primitive: pdu, agent: "stonith:fence_xvm"}
+            steps:
+              - when: []
+              - when: [loses-power: n1]
+            """);
     assertThat(explanation.stoppedResources())
         .map(StoppedResource::sentence)
         .satisfiesExactly(

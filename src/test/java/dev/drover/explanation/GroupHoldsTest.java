@@ -63,10 +63,9 @@ class GroupHoldsTest {
     DecisionExplanation explanation =
         after("reports: {node: %s, name: %s, value: web}".formatted(node, attribute));
     assertThat(List.of("site", "ip", "fs", "web"))
-        .allSatisfy(
-            subject ->
-                assertThat(why(explanation, subject))
-                    .contains("the rule \"The attribute " + attribute + " concludes"));
+        .allSatisfy(subject ->
+            assertThat(why(explanation, subject))
+                .contains("the rule \"The attribute " + attribute + " concludes"));
   }
 
   @Test
@@ -100,9 +99,8 @@ class GroupHoldsTest {
                     TestPlanners.withScores(SCHEDULER),
                     ScenarioReader.read(Files.readString(FOLDER.resolve(file)), file, FOLDER))
                 .stream()
-                .flatMap(
-                    step ->
-                        step.views().get(0).decision().explanation().stoppedResources().stream())
+                .flatMap(step ->
+                    step.views().get(0).decision().explanation().stoppedResources().stream())
                 .map(StoppedResource::sentence))
         .isNotEmpty()
         .allSatisfy(sentence -> assertThat(sentence).contains("the rule \"The attribute "));

@@ -59,11 +59,10 @@ class LongChainsTest {
   private static List<String> explainLast(String resources, String constraints) throws Exception {
     List<DecisionExplanation> steps = simulate(resources, constraints);
     FutureTask<List<String>> sentences =
-        new FutureTask<>(
-            () ->
-                steps.stream()
-                    .map(step -> step.explain("r" + (LENGTH - 1)).orElseThrow().sentence())
-                    .toList());
+        new FutureTask<>(() ->
+            steps.stream()
+                .map(step -> step.explain("r" + (LENGTH - 1)).orElseThrow().sentence())
+                .toList());
     new Thread(null, sentences, "why", STACK_BYTES).start();
     return sentences.get();
   }

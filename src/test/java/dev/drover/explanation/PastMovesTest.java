@@ -33,15 +33,17 @@ class PastMovesTest {
       {nodes: {n1: {attributes: {master-pg: 10}}, n2: {attributes: {master-pg: 10}}}, \
       options: {fencing-enabled: false}, defaults: {resource: {resource-stickiness: 100}}, resources: [\
       {clone: db, options: {promotable: true}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful"}}, \
-      {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}]}""";
+      {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}]}\
+      """;
 
   private static final String A_FAILS = "fails: {resource: a, operation: monitor, code: 7}";
 
   /** Returns three nodes with the resources given, in which a, b and c stand for primitives. */
   private static String cluster(String resources) {
     return """
-        {nodes: [n1, n2, n3], defaults: {resource: {resource-stickiness: 100}}, \
-        resources: [%s, {primitive: fence, agent: "stonith:fence_dummy"}]}"""
+    {nodes: [n1, n2, n3], defaults: {resource: {resource-stickiness: 100}}, \
+    resources: [%s, {primitive: fence, agent: "stonith:fence_dummy"}]}\
+    """
         .formatted(
             resources.replaceAll(
                 "\\{([abc])\\b",

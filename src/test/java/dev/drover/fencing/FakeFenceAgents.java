@@ -70,15 +70,14 @@ public final class FakeFenceAgents implements FenceAgent, FenceAgentMetadataRead
                 new AgentMetadata.Parameter(
                     parameter, Set.of(), "string", null, null, List.of(), "")),
             List.of(actions).stream()
-                .map(
-                    each ->
-                        new AgentMetadata.Action(
-                            each.replaceAll("[@*]", ""),
-                            Map.of(
-                                "automatic",
-                                String.valueOf(each.endsWith("*")),
-                                "on_target",
-                                String.valueOf(each.contains("@")))))
+                .map(each ->
+                    new AgentMetadata.Action(
+                        each.replaceAll("[@*]", ""),
+                        Map.of(
+                            "automatic",
+                            String.valueOf(each.endsWith("*")),
+                            "on_target",
+                            String.valueOf(each.contains("@")))))
                 .toList()));
     return this;
   }

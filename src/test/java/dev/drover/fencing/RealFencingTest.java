@@ -29,7 +29,8 @@ class RealFencingTest {
       """
       <resource-agent name="fence_x"><parameters><parameter name="plug"/></parameters>
       <actions><action name="on"/><action name="off"/><action name="reboot"/></actions>
-      </resource-agent>""";
+      </resource-agent>\
+      """;
 
   @TempDir Path folder;
 

@@ -26,10 +26,9 @@ final class AllowedSkips {
     List<String> allowed = Files.readAllLines(file);
     return describe(results).stream()
         .filter(skip -> !allowed.contains(skip))
-        .map(
-            skip ->
-                "%s does not list the skip `%s`; install what the test needs, or add that line"
-                    .formatted(file, skip))
+        .map(skip ->
+            "%s does not list the skip `%s`; install what the test needs, or add that line"
+                .formatted(file, skip))
         .toList();
   }
 }

@@ -193,14 +193,13 @@ class PackageIT {
     String[] sections = data.get("usr/share/doc/drover/THIRD-PARTY-NOTICES").text().split("={100}");
     List<String> terms =
         Stream.of(sections)
-            .filter(
-                section ->
-                    Stream.of(
-                            "Grant of Copyright License",
-                            "GRANT OF RIGHTS",
-                            "Permission is hereby granted",
-                            "Redistribution and use in source")
-                        .anyMatch(section::contains))
+            .filter(section ->
+                Stream.of(
+                        "Grant of Copyright License",
+                        "GRANT OF RIGHTS",
+                        "Permission is hereby granted",
+                        "Redistribution and use in source")
+                    .anyMatch(section::contains))
             .flatMap(String::lines)
             .filter(line -> line.startsWith("lib/"))
             .toList();
@@ -247,18 +246,17 @@ class PackageIT {
 
   @Test
   void filesBelongToRootAndOnlyProgramsAreExecutable() {
-    data.forEach(
-        (name, file) -> {
-          assertEquals("root:root", file.owner(), name);
-          if (file.target().isEmpty()) {
-            boolean isProgram =
-                name.endsWith("/drover")
-                    || name.startsWith("usr/lib/ocf/")
-                    || name.startsWith("usr/share/drover/scenarios/");
-            boolean isExecutable = isProgram && file.text().startsWith("#!/");
-            assertEquals(isExecutable || file.isFolder() ? "755" : "644", file.mode(), name);
-          }
-        });
+    data.forEach((name, file) -> {
+      assertEquals("root:root", file.owner(), name);
+      if (file.target().isEmpty()) {
+        boolean isProgram =
+            name.endsWith("/drover")
+                || name.startsWith("usr/lib/ocf/")
+                || name.startsWith("usr/share/drover/scenarios/");
+        boolean isExecutable = isProgram && file.text().startsWith("#!/");
+        assertEquals(isExecutable || file.isFolder() ? "755" : "644", file.mode(), name);
+      }
+    });
   }
 
   @Test

@@ -58,20 +58,20 @@ class AnonymousInstancesTest {
 
   private static String node(String name, String histories) {
     return """
-        <node_state id="%1$s" uname="%1$s" in_ccm="true" crmd="online" join="member" expected="member">
-          <lrm id="%1$s"><lrm_resources>%2$s</lrm_resources></lrm>
-        </node_state>
-        """
+    <node_state id="%1$s" uname="%1$s" in_ccm="true" crmd="online" join="member" expected="member">
+      <lrm id="%1$s"><lrm_resources>%2$s</lrm_resources></lrm>
+    </node_state>
+    """
         .formatted(name, histories);
   }
 
   private static String history(String name, String operation) {
     return """
-        <lrm_resource id="%1$s" class="ocf" provider="pacemaker" type="Dummy">
-          <lrm_rsc_op id="%1$s_last_0" operation="%2$s" transition-key="1:0:0:x" call-id="2"
-              rc-code="0" op-status="0" interval="0"/>
-        </lrm_resource>
-        """
+    <lrm_resource id="%1$s" class="ocf" provider="pacemaker" type="Dummy">
+      <lrm_rsc_op id="%1$s_last_0" operation="%2$s" transition-key="1:0:0:x" call-id="2"
+          rc-code="0" op-status="0" interval="0"/>
+    </lrm_resource>
+    """
         .formatted(name, operation);
   }
 }

@@ -122,10 +122,11 @@ class DependencyAliasesTest {
   /** Returns the history of a resource with one result. */
   static String history(String id, String task, int code, int expectedCode) {
     return """
-          <lrm_resource id='%1$s' class='ocf' provider='pacemaker' type='Dummy'>
-            <lrm_rsc_op id='%1$s_last_0' operation_key='%1$s_%2$s_0' operation='%2$s' call-id='1' rc-code='%3$d'
-                op-status='0' interval='0' transition-key='1:1:%4$d:x'/>
-          </lrm_resource>"""
+    <lrm_resource id='%1$s' class='ocf' provider='pacemaker' type='Dummy'>
+      <lrm_rsc_op id='%1$s_last_0' operation_key='%1$s_%2$s_0' operation='%2$s' call-id='1' rc-code='%3$d'
+          op-status='0' interval='0' transition-key='1:1:%4$d:x'/>
+    </lrm_resource>\
+    """
         .formatted(id, task, code, expectedCode);
   }
 
@@ -176,19 +177,21 @@ class DependencyAliasesTest {
           """
           <node_state id='%1$s' uname='%1$s' in_ccm='true' crmd='online' join='member' expected='member'>
             <lrm id='%1$s'><lrm_resources>%2$s</lrm_resources></lrm>
-          </node_state>""";
+          </node_state>\
+          """;
       return """
-          <cib have-quorum='1' dc-uuid='n1'>
-            <configuration>
-              <crm_config><cluster_property_set id='o'>
-                <nvpair id='f' name='stonith-enabled' value='false'/>
-              </cluster_property_set></crm_config>
-              <nodes><node id='n1' uname='n1'/><node id='n2' uname='n2'/></nodes>
-              <resources>%s</resources>
-              <constraints>%s</constraints>
-            </configuration>
-            <status>%s%s</status>
-          </cib>"""
+      <cib have-quorum='1' dc-uuid='n1'>
+        <configuration>
+          <crm_config><cluster_property_set id='o'>
+            <nvpair id='f' name='stonith-enabled' value='false'/>
+          </cluster_property_set></crm_config>
+          <nodes><node id='n1' uname='n1'/><node id='n2' uname='n2'/></nodes>
+          <resources>%s</resources>
+          <constraints>%s</constraints>
+        </configuration>
+        <status>%s%s</status>
+      </cib>\
+      """
           .formatted(
               resources,
               constraints,

@@ -55,12 +55,10 @@ class DisabledRulesTest {
     assertThat(disabled).hasSizeGreaterThan(20);
     assertThat(
             disabled.parallelStream()
-                .flatMap(
-                    rule ->
-                        findSilentFailures(
-                                scenario, TestRuleEngines.withoutRule(RULES, rule.name()))
-                            .stream()
-                            .map(failure -> "without `%s`: %s".formatted(rule.name(), failure)))
+                .flatMap(rule ->
+                    findSilentFailures(scenario, TestRuleEngines.withoutRule(RULES, rule.name()))
+                        .stream()
+                        .map(failure -> "without `%s`: %s".formatted(rule.name(), failure)))
                 .toList())
         .isEmpty();
   }
@@ -79,13 +77,12 @@ class DisabledRulesTest {
 
   private static Stream<String> findDifferences(ScenarioRun run, Scheduler other) {
     return run.decisions().stream()
-        .flatMap(
-            recorded -> {
-              var decision = other.decide(recorded.state(), recorded.now());
-              return RecordedDecision.outcome(decision).equals(recorded.outcome())
-                  ? Stream.empty()
-                  : Stream.of(run.name() + ": " + decision.assessment().warnings());
-            });
+        .flatMap(recorded -> {
+          var decision = other.decide(recorded.state(), recorded.now());
+          return RecordedDecision.outcome(decision).equals(recorded.outcome())
+              ? Stream.empty()
+              : Stream.of(run.name() + ": " + decision.assessment().warnings());
+        });
   }
 
   private static List<String> findSilentFailures(Scenario scenario, RuleEngine rules) {

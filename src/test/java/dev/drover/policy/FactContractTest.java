@@ -90,25 +90,22 @@ class FactContractTest {
   void schedulerReadsOnlyInputsAndConclusionsAndNoLaterThanDeclared() throws IOException {
     Map<String, String> lastReads = new TreeMap<>();
     findInScheduler(READ)
-        .forEach(
-            (fact, readers) ->
-                lastReads.put(
-                    fact,
-                    readers.stream()
-                        .map(
-                            reader ->
-                                READ_AFTER.getOrDefault(
-                                    reader + " " + fact, READ_AFTER.getOrDefault(reader, EXECUTE)))
-                        .max(String::compareTo)
-                        .orElseThrow()));
+        .forEach((fact, readers) ->
+            lastReads.put(
+                fact,
+                readers.stream()
+                    .map(reader ->
+                        READ_AFTER.getOrDefault(
+                            reader + " " + fact, READ_AFTER.getOrDefault(reader, EXECUTE)))
+                    .max(String::compareTo)
+                    .orElseThrow()));
     lastReads.keySet().removeIf(fact -> CONTRACTS.get(fact).kind() == Kind.INPUT);
     assertThat(lastReads)
         .isNotEmpty()
-        .allSatisfy(
-            (fact, stage) ->
-                assertThat(CONTRACTS.get(fact).concludedUntil())
-                    .as("`until` in `@ConcludedFact` of %s", fact)
-                    .isEqualTo(stage));
+        .allSatisfy((fact, stage) ->
+            assertThat(CONTRACTS.get(fact).concludedUntil())
+                .as("`until` in `@ConcludedFact` of %s", fact)
+                .isEqualTo(stage));
   }
 
   /** The scheduler also creates conclusions, to look them up. */
@@ -141,19 +138,17 @@ class FactContractTest {
       // The last decision has the longest history.
       run.decisions().stream()
           .reduce((earlier, later) -> later)
-          .ifPresent(
-              recorded -> {
-                lastStage.set(ASSESS);
-                scheduler.decide(recorded.state(), recorded.now());
-              });
+          .ifPresent(recorded -> {
+            lastStage.set(ASSESS);
+            scheduler.decide(recorded.state(), recorded.now());
+          });
     }
     assertThat(firstSeen)
         .containsKeys("Node", "Placed", "Part")
-        .allSatisfy(
-            (fact, stage) ->
-                assertThat(CONTRACTS.get(fact).insertedFor())
-                    .as("`from` in `@InputFact` of %s", fact)
-                    .isGreaterThanOrEqualTo(stage));
+        .allSatisfy((fact, stage) ->
+            assertThat(CONTRACTS.get(fact).insertedFor())
+                .as("`from` in `@InputFact` of %s", fact)
+                .isGreaterThanOrEqualTo(stage));
   }
 
   @Test
@@ -164,11 +159,10 @@ class FactContractTest {
       FactUse.of(fact, ShippedRules.catalogue()).concludedBy().stream()
           .map(RuleDescription::stage)
           .min(String::compareTo)
-          .filter(
-              first ->
-                  contract.kind() == Kind.INPUT
-                      || first.compareTo(contract.knownFrom()) < 0
-                      || !List.of(first, contract.insertedFor()).contains(contract.knownFrom()))
+          .filter(first ->
+              contract.kind() == Kind.INPUT
+                  || first.compareTo(contract.knownFrom()) < 0
+                  || !List.of(first, contract.insertedFor()).contains(contract.knownFrom()))
           .ifPresent(first -> wrong.add(fact.name() + " is concluded in " + first));
     }
     assertThat(wrong).isEmpty();

@@ -279,10 +279,10 @@ class FailureHistoriesTest {
               .formatted(options, operations);
       if (isPromotable) {
         return """
-            <clone id='webs'><meta_attributes id='webs-options'>
-              <nvpair id='webs-promotable' name='promotable' value='true'/>
-            </meta_attributes>%s</clone>
-            """
+        <clone id='webs'><meta_attributes id='webs-options'>
+          <nvpair id='webs-promotable' name='promotable' value='true'/>
+        </meta_attributes>%s</clone>
+        """
             .formatted(web);
       }
       return hasContainer
@@ -292,20 +292,20 @@ class FailureHistoriesTest {
 
     private String toXml() {
       return """
-          <cib validate-with='pacemaker-4.0' have-quorum='1'><configuration><crm_config/>
-            <nodes><node id='1' uname='a'/><node id='2' uname='b'/></nodes>
-            <resources>%s<primitive id='fencer' class='stonith' type='fence_dummy'/></resources>
-            <constraints><rsc_location id='prefers-a' rsc='%s' node='a' score='10'/></constraints>
-          </configuration><status>
-            <node_state id='1' uname='a' in_ccm='true' crmd='online' join='member' expected='member'>
-              <lrm id='1'><lrm_resources>
-                <lrm_resource id='web' class='ocf' provider='pacemaker' type='Dummy'>%s</lrm_resource>
-                %s
-              </lrm_resources></lrm>
-            </node_state>
-            <node_state id='2' uname='b' in_ccm='true' crmd='online' join='member' expected='member'/>
-          </status></cib>
-          """
+      <cib validate-with='pacemaker-4.0' have-quorum='1'><configuration><crm_config/>
+        <nodes><node id='1' uname='a'/><node id='2' uname='b'/></nodes>
+        <resources>%s<primitive id='fencer' class='stonith' type='fence_dummy'/></resources>
+        <constraints><rsc_location id='prefers-a' rsc='%s' node='a' score='10'/></constraints>
+      </configuration><status>
+        <node_state id='1' uname='a' in_ccm='true' crmd='online' join='member' expected='member'>
+          <lrm id='1'><lrm_resources>
+            <lrm_resource id='web' class='ocf' provider='pacemaker' type='Dummy'>%s</lrm_resource>
+            %s
+          </lrm_resources></lrm>
+        </node_state>
+        <node_state id='2' uname='b' in_ccm='true' crmd='online' join='member' expected='member'/>
+      </status></cib>
+      """
           .formatted(
               resources(),
               isPromotable ? "webs" : "web",

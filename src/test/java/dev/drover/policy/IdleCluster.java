@@ -51,10 +51,9 @@ record IdleCluster(
 
   private Optional<String> value(List<SettingSet> sets, String name) {
     return sets.stream()
-        .filter(
-            set ->
-                set.condition() == null
-                    || DateConditionEvaluator.holds(set.condition(), now, part -> false))
+        .filter(set ->
+            set.condition() == null
+                || DateConditionEvaluator.holds(set.condition(), now, part -> false))
         .map(set -> set.values().get(name))
         .filter(value -> value != null)
         .findFirst();

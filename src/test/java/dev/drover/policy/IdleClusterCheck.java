@@ -145,22 +145,20 @@ final class IdleClusterCheck {
             .filter(resource -> resource.id().equals(name) && resource.kind() == ResourceKind.CLONE)
             .anyMatch(clone -> cluster.option(clone, "interleave").orElse("").equals("true"))
         && configuration.orders().stream()
-            .anyMatch(
-                order ->
-                    name.equals(order.then())
-                        || order.sets().stream().anyMatch(set -> set.resources().contains(name)));
+            .anyMatch(order ->
+                name.equals(order.then())
+                    || order.sets().stream().anyMatch(set -> set.resources().contains(name)));
   }
 
   private boolean isSingle(String name) {
     return configuration.resources().stream()
         .filter(resource -> resource.id().equals(name))
-        .anyMatch(
-            resource ->
-                resourceLocations.primitives(name).stream().noneMatch(view -> view.unique())
-                    && switch (resource.kind()) {
-                      case PRIMITIVE, GROUP -> true;
-                      case CLONE, BUNDLE -> false;
-                    });
+        .anyMatch(resource ->
+            resourceLocations.primitives(name).stream().noneMatch(view -> view.unique())
+                && switch (resource.kind()) {
+                  case PRIMITIVE, GROUP -> true;
+                  case CLONE, BUNDLE -> false;
+                });
   }
 
   private void checkOrder(OrderConstraint constraint) {
@@ -194,10 +192,9 @@ final class IdleClusterCheck {
     if (set.requireAll()) {
       set.resources().forEach(first -> checkDependency(constraint, first, null, then));
     } else if (set.resources().stream()
-            .allMatch(
-                first ->
-                    resourceLocations.isControllable(first)
-                        && resourceLocations.nodes(first, null).isEmpty())
+            .allMatch(first ->
+                resourceLocations.isControllable(first)
+                    && resourceLocations.nodes(first, null).isEmpty())
         && resourceLocations.isControllable(then)
         && !resourceLocations.nodes(then, null).isEmpty()) {
       addViolation(constraint, then + " is active without any of " + set.resources());

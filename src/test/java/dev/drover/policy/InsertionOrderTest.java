@@ -44,9 +44,8 @@ class InsertionOrderTest {
     none(
         different(
             LongStream.rangeClosed(1, SCENARIOS)
-                .mapToObj(
-                    seed ->
-                        ScenarioRun.run("scenario " + seed, GeneratedScenario.of(seed), scheduler)),
+                .mapToObj(seed ->
+                    ScenarioRun.run("scenario " + seed, GeneratedScenario.of(seed), scheduler)),
             2));
   }
 
@@ -61,14 +60,12 @@ class InsertionOrderTest {
         ShippedRules.scheduler(TestRuleEngines.withShuffledFacts(ShippedRules.rules(), seed));
     Set<RecordedDecision> seen = ConcurrentHashMap.newKeySet();
     return runs.parallel()
-        .flatMap(
-            run ->
-                run.decisions().stream()
-                    .filter(seen::add)
-                    .filter(
-                        recorded ->
-                            !isSame(recorded, shuffled.explain(recorded.state(), recorded.now())))
-                    .map(recorded -> run.name() + " at " + recorded.now() + " with seed " + seed))
+        .flatMap(run ->
+            run.decisions().stream()
+                .filter(seen::add)
+                .filter(recorded ->
+                    !isSame(recorded, shuffled.explain(recorded.state(), recorded.now())))
+                .map(recorded -> run.name() + " at " + recorded.now() + " with seed " + seed))
         .sorted()
         .toList();
   }

@@ -61,7 +61,8 @@ class InstanceCriterionAliasesTest {
           </constraints>
         </configuration>
         <status>%s</status>
-      </cib>""";
+      </cib>\
+      """;
 
   private static Scheduler scheduler;
 
@@ -94,7 +95,8 @@ class InstanceCriterionAliasesTest {
           """
           <node_state id='%1$s' uname='%1$s' in_ccm='true' crmd='online' join='member' expected='member'>
             <lrm id='%1$s'><lrm_resources>%2$s%3$s</lrm_resources></lrm>
-          </node_state>"""
+          </node_state>\
+          """
               .formatted(node, history("r:0", first, node), history("r:1", second, node)));
     }
     byte[] cib = CIB.formatted(criterion, status).getBytes(UTF_8);

@@ -31,10 +31,9 @@ final class LiveMigrationCheck {
     List<String> violations = new ArrayList<>();
     boolean onlyPlaces =
         step.step().events().stream()
-            .allMatch(
-                event ->
-                    event instanceof ConfigurationChange.ConstraintsAdded
-                        || event instanceof ConfigurationChange.NodeAttributes);
+            .allMatch(event ->
+                event instanceof ConfigurationChange.ConstraintsAdded
+                    || event instanceof ConfigurationChange.NodeAttributes);
     for (ResourceConfig resource : step.configuration().resources()) {
       String name = resource.id();
       String from = onlyMemberOf(step.configuration(), step.servicesBefore(), name);
@@ -101,12 +100,11 @@ final class LiveMigrationCheck {
 
   private static Set<String> nodesOf(Map<String, Map<String, Role>> running, String name) {
     Set<String> nodes = new TreeSet<>();
-    running.forEach(
-        (node, services) -> {
-          if (services.containsKey(name)) {
-            nodes.add(node);
-          }
-        });
+    running.forEach((node, services) -> {
+      if (services.containsKey(name)) {
+        nodes.add(node);
+      }
+    });
     return nodes;
   }
 }

@@ -55,8 +55,7 @@ final class NodeCapacityCheck {
 
   private static Stream<ResourceConfig> services(List<ResourceConfig> resources) {
     return resources.stream()
-        .flatMap(
-            each ->
-                each.kind() == ResourceKind.PRIMITIVE ? Stream.of(each) : services(each.members()));
+        .flatMap(each ->
+            each.kind() == ResourceKind.PRIMITIVE ? Stream.of(each) : services(each.members()));
   }
 }

@@ -111,13 +111,12 @@ class OptionOutcomesTest {
     return Stream.of(paragraphs)
         .skip(1)
         .map(paragraph -> paragraph.split("\n", 2))
-        .map(
-            parts ->
-                new Trial(
-                    cluster,
-                    parts[0].split(":", 2)[0],
-                    parts[0].contains(":") ? parts[0] : "",
-                    paragraphs[0] + "\n" + parts[1]))
+        .map(parts ->
+            new Trial(
+                cluster,
+                parts[0].split(":", 2)[0],
+                parts[0].contains(":") ? parts[0] : "",
+                paragraphs[0] + "\n" + parts[1]))
         .toList();
   }
 

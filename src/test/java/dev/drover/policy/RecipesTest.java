@@ -32,9 +32,8 @@ class RecipesTest {
     RuleFolder shipped = RuleFolder.read(ShippedRules.RULES);
     List<RuleFile> files = new ArrayList<>(shipped.files());
     Recipes.files()
-        .forEach(
-            (name, text) ->
-                files.add(new RuleFile(name.substring(0, name.indexOf('/')), name, name, text)));
+        .forEach((name, text) ->
+            files.add(new RuleFile(name.substring(0, name.indexOf('/')), name, name, text)));
     assertTrue(files.size() > shipped.files().size(), "the page has no rules");
     assertEquals(
         List.of(),

@@ -23,18 +23,13 @@ final class RemovedResourceCheck {
     cluster.view().assessment().resources().stream()
         .flatMap(ResourceAssessment::primitives)
         .filter(view -> view.removed() && view.managed() && !view.maintenance() && !view.blocked())
-        .forEach(
-            view ->
-                view.roles().entrySet().stream()
-                    .filter(place -> place.getValue().compareTo(Role.STOPPED) > 0)
-                    .filter(place -> !maintained.contains(place.getKey()))
-                    .forEach(
-                        place ->
-                            violations.add(
-                                "removed: "
-                                    + view.displayName()
-                                    + " is active on "
-                                    + place.getKey())));
+        .forEach(view ->
+            view.roles().entrySet().stream()
+                .filter(place -> place.getValue().compareTo(Role.STOPPED) > 0)
+                .filter(place -> !maintained.contains(place.getKey()))
+                .forEach(place ->
+                    violations.add(
+                        "removed: " + view.displayName() + " is active on " + place.getKey())));
     return violations;
   }
 }

@@ -109,12 +109,11 @@ final class RepeatedTransitions {
    */
   static List<Action> remainingActions(Decision decision) {
     return decision.transition().executedActions().stream()
-        .filter(
-            action ->
-                action.kind() == ExecutorKind.RESOURCE
-                        && action.intervalMs() == 0
-                        && !action.isWithoutEffect()
-                    || action.kind() == ExecutorKind.FENCE && !FencingEffects.isUnfencing(action))
+        .filter(action ->
+            action.kind() == ExecutorKind.RESOURCE
+                    && action.intervalMs() == 0
+                    && !action.isWithoutEffect()
+                || action.kind() == ExecutorKind.FENCE && !FencingEffects.isUnfencing(action))
         .toList();
   }
 }

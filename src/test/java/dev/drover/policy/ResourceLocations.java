@@ -30,12 +30,11 @@ final class ResourceLocations {
     this.frozen = frozen;
     assessment.resources().stream()
         .flatMap(ResourceAssessment::selfAndDescendants)
-        .forEach(
-            view ->
-                views.merge(
-                    view.baseName(),
-                    List.of(view),
-                    (one, other) -> Stream.concat(one.stream(), other.stream()).toList()));
+        .forEach(view ->
+            views.merge(
+                view.baseName(),
+                List.of(view),
+                (one, other) -> Stream.concat(one.stream(), other.stream()).toList()));
   }
 
   /** Returns the resources with a tag, or the name itself if it is no tag. */
@@ -78,12 +77,11 @@ final class ResourceLocations {
     Set<String> nodes = new TreeSet<>();
     for (ResourceAssessment view : primitives(resource)) {
       view.roles()
-          .forEach(
-              (node, has) -> {
-                if (has.isActive() && (role != Role.PROMOTED || has == Role.PROMOTED)) {
-                  nodes.add(node);
-                }
-              });
+          .forEach((node, has) -> {
+            if (has.isActive() && (role != Role.PROMOTED || has == Role.PROMOTED)) {
+              nodes.add(node);
+            }
+          });
     }
     return nodes;
   }
@@ -95,14 +93,13 @@ final class ResourceLocations {
   boolean isControllable(String resource) {
     return !frozen.contains(resource)
         && primitives(resource).stream()
-            .noneMatch(
-                view ->
-                    !view.managed()
-                        || view.maintenance()
-                        || view.blocked()
-                        || view.failed()
-                        || view.failures().ignored()
-                        || view.removed()
-                        || view.pendingOperation() != null);
+            .noneMatch(view ->
+                !view.managed()
+                    || view.maintenance()
+                    || view.blocked()
+                    || view.failed()
+                    || view.failures().ignored()
+                    || view.removed()
+                    || view.pendingOperation() != null);
   }
 }

@@ -85,11 +85,10 @@ class SuggestedCommandsTest {
     try (Stream<Path> files = Files.walk(ScenarioRun.FOLDER)) {
       return files
           .filter(file -> file.toString().endsWith(".yaml") && !file.endsWith("cluster.yaml"))
-          .filter(
-              file ->
-                  selected
-                      .map(pattern -> pattern.matcher(file.toString()).find())
-                      .orElse(Sweeps.includes(file)))
+          .filter(file ->
+              selected
+                  .map(pattern -> pattern.matcher(file.toString()).find())
+                  .orElse(Sweeps.includes(file)))
           .sorted()
           .toList();
     }
@@ -190,12 +189,10 @@ class SuggestedCommandsTest {
   /** Nobody can foresee that the scenario lets the start fail. */
   private static boolean wasActivated(String resource, StepReport step) {
     return step.performedActions().stream()
-        .anyMatch(
-            each ->
-                each.action().task().isStartOrPromote()
-                    && InstanceName.primitiveOf(resource)
-                        .equals(
-                            InstanceName.primitiveOf(String.valueOf(each.action().resource()))));
+        .anyMatch(each ->
+            each.action().task().isStartOrPromote()
+                && InstanceName.primitiveOf(resource)
+                    .equals(InstanceName.primitiveOf(String.valueOf(each.action().resource()))));
   }
 
   private static List<ScenarioEvent> eventsOf(Remedy command, Configuration configuration) {
@@ -226,10 +223,8 @@ class SuggestedCommandsTest {
       case GRANT_TICKET -> List.of(new ScenarioEvent.TicketChanged(subject, true, false));
       case CLEAR_MOVES ->
           configuration.locations().stream()
-              .filter(
-                  each ->
-                      LocationConstraint.isMadeByCommand(each.id())
-                          && subject.equals(each.resource()))
+              .filter(each ->
+                  LocationConstraint.isMadeByCommand(each.id()) && subject.equals(each.resource()))
               .<ScenarioEvent>map(each -> new ConfigurationChange.ConstraintRemoved(each.id()))
               .toList();
       // Without an event, nothing changes, so the test reports the command.

@@ -49,7 +49,8 @@ class TypedResultsTest {
       String text =
           """
           1 1970-01-01T00:00:00Z -ann n2 is in standby
-          2 1970-01-01T00:00:01.500Z ! web on n1: start failed""";
+          2 1970-01-01T00:00:01.500Z ! web on n1: start failed\
+          """;
 
       assertThat(TypedResults.eventsIn(CommandResponse.ok(text))).isEqualTo(EVENTS);
     }

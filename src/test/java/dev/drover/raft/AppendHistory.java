@@ -67,14 +67,13 @@ public final class AppendHistory {
   synchronized List<String> findProblems(Map<Long, String> applied) {
     List<String> problemsFound =
         new ArrayList<>(findProblems(List.copyOf(new TreeMap<>(applied).values())));
-    acknowledged.forEach(
-        (index, entry) -> {
-          String appliedEntry = applied.get(index);
-          if (appliedEntry != null && !appliedEntry.equals(entry)) {
-            problemsFound.add(
-                "index " + index + ": acknowledged `" + entry + "`, holds `" + appliedEntry + "`");
-          }
-        });
+    acknowledged.forEach((index, entry) -> {
+      String appliedEntry = applied.get(index);
+      if (appliedEntry != null && !appliedEntry.equals(entry)) {
+        problemsFound.add(
+            "index " + index + ": acknowledged `" + entry + "`, holds `" + appliedEntry + "`");
+      }
+    });
     return problemsFound;
   }
 }

@@ -124,12 +124,11 @@ final class CrashScene {
   private void truncate() throws Exception {
     TestNode third = cluster.add(false);
     createCluster();
-    cluster.forEachInParallel(
-        node -> {
-          if (node != member) {
-            node.stop();
-          }
-        });
+    cluster.forEachInParallel(node -> {
+      if (node != member) {
+        node.stop();
+      }
+    });
     var unused = member.append(UNCOMMITTED);
     Waiting.await().ignoreExceptions().until(() -> member.hasOnDisk(UNCOMMITTED));
     restartWith(partner, third);

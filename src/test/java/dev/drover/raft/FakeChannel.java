@@ -30,32 +30,28 @@ public final class FakeChannel extends LoadBalancer.Helper implements AutoClosea
   private final List<LoadBalancer.Helper> balancerHelpers = new CopyOnWriteArrayList<>();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final SynchronizationContext synchronizationContext =
-      new SynchronizationContext(
-          (thread, failure) -> {
-            throw new AssertionError(failure);
-          });
+      new SynchronizationContext((thread, failure) -> {
+        throw new AssertionError(failure);
+      });
   private final ReconnectingLoadBalancer loadBalancer =
       new ReconnectingLoadBalancer(this, new FakeBalancerProvider(), RETRY_INTERVAL);
 
   public FakeChannel() {
     SocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
-    synchronizationContext.execute(
-        () ->
-            loadBalancer.acceptResolvedAddresses(
-                LoadBalancer.ResolvedAddresses.newBuilder()
-                    .setAddresses(List.of(new EquivalentAddressGroup(address)))
-                    .build()));
+    synchronizationContext.execute(() ->
+        loadBalancer.acceptResolvedAddresses(
+            LoadBalancer.ResolvedAddresses.newBuilder()
+                .setAddresses(List.of(new EquivalentAddressGroup(address)))
+                .build()));
   }
 
   /** Reports a state of a load balancer. The first one has index 0. */
   public void reportState(int balancer, ConnectivityState state) {
-    synchronizationContext.execute(
-        () ->
-            balancerHelpers
-                .get(balancer)
-                .updateBalancingState(
-                    state,
-                    new LoadBalancer.FixedResultPicker(LoadBalancer.PickResult.withNoResult())));
+    synchronizationContext.execute(() ->
+        balancerHelpers
+            .get(balancer)
+            .updateBalancingState(
+                state, new LoadBalancer.FixedResultPicker(LoadBalancer.PickResult.withNoResult())));
   }
 
   /** Waits until this number of load balancers was created. */

@@ -171,14 +171,13 @@ class InterruptedSnapshotTest {
   private static void makeLeader(TestNode successor, TestCluster cluster) {
     Waiting.await()
         .ignoreExceptions()
-        .until(
-            () -> {
-              TestNode leader = cluster.leader();
-              if (leader != successor) {
-                leader.replica().transferLeadership(Set.of(successor.name())).get(15, SECONDS);
-              }
-              return leader == successor;
-            });
+        .until(() -> {
+          TestNode leader = cluster.leader();
+          if (leader != successor) {
+            leader.replica().transferLeadership(Set.of(successor.name())).get(15, SECONDS);
+          }
+          return leader == successor;
+        });
   }
 
   /** Undoes what Ratis does after it has moved a received snapshot into place. */

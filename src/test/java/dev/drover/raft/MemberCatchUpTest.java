@@ -286,11 +286,10 @@ class MemberCatchUpTest {
         .atMost(Duration.ofMinutes(1))
         .ignoreExceptionsMatching(
             problem -> problem.getCause() instanceof ReconfigurationTimeoutException)
-        .until(
-            () -> {
-              leader.replica().addMember(member).get(15, SECONDS);
-              return true;
-            });
+        .until(() -> {
+          leader.replica().addMember(member).get(15, SECONDS);
+          return true;
+        });
   }
 
   private static RatisLogFiles ratisLogFiles(TestNode node) throws Exception {

@@ -69,12 +69,10 @@ class RaftContractTest {
     return Stream.concat(
         Stream.of(Named.<Engine>of("Ratis", TestCluster::new)),
         LongStream.rangeClosed(1, MODEL_SEEDS)
-            .mapToObj(
-                seed ->
-                    Named.<Engine>of(
-                        "model, seed " + seed,
-                        (root, entries) ->
-                            new ModelCluster(root, entries, new VirtualTime(seed)))));
+            .mapToObj(seed ->
+                Named.<Engine>of(
+                    "model, seed " + seed,
+                    (root, entries) -> new ModelCluster(root, entries, new VirtualTime(seed)))));
   }
 
   private void addMembers(int count, int entriesPerSnapshot) throws Exception {

@@ -101,11 +101,10 @@ public record RaftRpcClient(ManagedChannel channel) implements AutoCloseable {
   public Status requestVoteWithMetadata(int bytes) {
     Metadata headers = new Metadata();
     headers.put(Metadata.Key.of("x", Metadata.ASCII_STRING_MARSHALLER), "y".repeat(bytes));
-    return statusOf(
-        () ->
-            RaftServerProtocolServiceGrpc.newBlockingStub(channel)
-                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-                .requestVote(RequestVoteRequestProto.getDefaultInstance()));
+    return statusOf(() ->
+        RaftServerProtocolServiceGrpc.newBlockingStub(channel)
+            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+            .requestVote(RequestVoteRequestProto.getDefaultInstance()));
   }
 
   public Status startElection(String from) {
@@ -116,10 +115,9 @@ public record RaftRpcClient(ManagedChannel channel) implements AutoCloseable {
   }
 
   public Status listGroups() {
-    return statusOf(
-        () ->
-            AdminProtocolServiceGrpc.newBlockingStub(channel)
-                .groupList(GroupListRequestProto.getDefaultInstance()));
+    return statusOf(() ->
+        AdminProtocolServiceGrpc.newBlockingStub(channel)
+            .groupList(GroupListRequestProto.getDefaultInstance()));
   }
 
   /** Requests a vote with bytes that need not be a valid request. */

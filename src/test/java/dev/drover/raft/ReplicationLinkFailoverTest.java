@@ -57,16 +57,15 @@ class ReplicationLinkFailoverTest {
   private static void assertEntryReachesAll(TestCluster cluster, String line) {
     await()
         .atMost(ChangeSignal.TIMEOUT)
-        .until(
-            () -> {
-              try {
-                cluster.leader().append(line).get(5, SECONDS);
-                return true;
-              } catch (ExecutionException | TimeoutException e) {
-                // the leader may have changed
-                return false;
-              }
-            });
+        .until(() -> {
+          try {
+            cluster.leader().append(line).get(5, SECONDS);
+            return true;
+          } catch (ExecutionException | TimeoutException e) {
+            // the leader may have changed
+            return false;
+          }
+        });
     for (TestNode node : cluster.nodes) {
       cluster.changeSignal.await(
           node.member.name() + " has " + line, () -> node.stateMachine.entries().contains(line));

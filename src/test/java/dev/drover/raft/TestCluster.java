@@ -126,10 +126,9 @@ public class TestCluster implements AutoCloseable {
     return isConnected(receiver.name(), peer.name())
         && nodes.stream()
             .map(node -> node.member)
-            .anyMatch(
-                member ->
-                    member.name().equals(peer.name())
-                        && member.isWitness() == (peer.role() == PeerRole.WITNESS));
+            .anyMatch(member ->
+                member.name().equals(peer.name())
+                    && member.isWitness() == (peer.role() == PeerRole.WITNESS));
   }
 
   /** Issues a new certificate of the authority. */
@@ -191,17 +190,16 @@ public class TestCluster implements AutoCloseable {
   /** Runs in parallel, because each member may need a second to start or stop. */
   void forEachInParallel(NodeAction step) throws IOException {
     nodes.stream()
-        .map(
-            node ->
-                CompletableFuture.runAsync(
-                    () -> {
-                      try {
-                        step.run(node);
-                      } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                      }
-                    },
-                    task -> new Thread(task).start()))
+        .map(node ->
+            CompletableFuture.runAsync(
+                () -> {
+                  try {
+                    step.run(node);
+                  } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                  }
+                },
+                task -> new Thread(task).start()))
         .toList()
         .forEach(CompletableFuture::join);
   }

@@ -76,7 +76,8 @@ class AcceptedRulesTest {
                 "compares",
                 """
                 accumulate(Seen($n : node); $all : count($n))
-                accumulate(Seen(online, $o : node); $up : count($o); $all > $up)""",
+                accumulate(Seen(online, $o : node); $up : count($o); $all > $up)\
+                """,
                 "");
     Path folder = RuleFolderWriter.writeFolder(temp, "1-a/a.drl", rules);
     List<RuleProblem> warnings = new ArrayList<>();

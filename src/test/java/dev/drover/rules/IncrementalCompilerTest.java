@@ -94,11 +94,10 @@ class IncrementalCompilerTest {
   @Test
   void commentsAndLayoutNeedNoCompilation() {
     RuleFolder folder =
-        editBuiltIn(
-            text ->
-                "/* it's new */\n"
-                    + text.replace("\nthen", " // rule \"x\" end\n\n\t then")
-                        .replace("\n  ", "\n      "));
+        editBuiltIn(text ->
+            "/* it's new */\n"
+                + text.replace("\nthen", " // rule \"x\" end\n\n\t then")
+                    .replace("\n  ", "\n      "));
 
     assertThat(load(folder).compiledRules()).isEmpty();
   }
@@ -149,19 +148,17 @@ class IncrementalCompilerTest {
   @Test
   void rejectsMistakesOutsideOfRulesThatNeedNoCompilation() {
     assertThatThrownBy(() -> load(with("import java.io.File;"))).hasMessageContaining("own0.drl:1");
-    assertThatThrownBy(
-            () ->
-                load(
-                    editBuiltIn(
-                        text -> text.replace(FIRST.text(), "global String x;\n" + FIRST.text()))))
+    assertThatThrownBy(() ->
+            load(
+                editBuiltIn(
+                    text -> text.replace(FIRST.text(), "global String x;\n" + FIRST.text()))))
         .hasMessageContaining("`global`");
     assertThatThrownBy(() -> load(with("declare Hot\n  node : Thing\nend")))
         .hasMessageContaining("`Thing`");
-    assertThatThrownBy(
-            () ->
-                load(
-                    editBuiltIn(
-                        text -> text.replace(FIRST.text(), FIRST.text() + "\n" + FIRST.text()))))
+    assertThatThrownBy(() ->
+            load(
+                editBuiltIn(
+                    text -> text.replace(FIRST.text(), FIRST.text() + "\n" + FIRST.text()))))
         .hasMessageContaining("a name that no other rule has");
   }
 
@@ -193,10 +190,9 @@ class IncrementalCompilerTest {
     return new RuleFolder(
         BUILT_IN.path(),
         BUILT_IN.files().stream()
-            .map(
-                file ->
-                    new RuleFile(
-                        file.stage(), file.name(), file.displayPath(), edit.apply(file.text())))
+            .map(file ->
+                new RuleFile(
+                    file.stage(), file.name(), file.displayPath(), edit.apply(file.text())))
             .toList());
   }
 

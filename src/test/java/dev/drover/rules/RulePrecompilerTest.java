@@ -38,11 +38,10 @@ class RulePrecompilerTest {
     RuleFolder folder = RuleFolder.read(SMALL_RULES.toAbsolutePath());
     RuleCompiler.compile(folder)
         .classes()
-        .forEach(
-            (name, bytes) -> {
-              String text = new String(bytes, StandardCharsets.ISO_8859_1);
-              assertFalse(text.contains(SMALL_RULES.toAbsolutePath().toString()), name);
-            });
+        .forEach((name, bytes) -> {
+          String text = new String(bytes, StandardCharsets.ISO_8859_1);
+          assertFalse(text.contains(SMALL_RULES.toAbsolutePath().toString()), name);
+        });
   }
 
   @Test

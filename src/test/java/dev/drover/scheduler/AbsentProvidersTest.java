@@ -41,20 +41,20 @@ class AbsentProvidersTest {
       delimiter = '|',
       textBlock =
           """
-      systemd:wg-quick@wg0         | ''                                | wg0    | true  | true  | net
-      systemd:wg-quick@wg0.service | ''                                | wg0    | true  | true  | net
-      systemd:wg-quick@wg0         | ''                                | wg0    | true  | false | ''
-      systemd:wg-quick@wg01        | ''                                | wg0    | true  | true  | ''
-      systemd:wg-quick@wg0         | ''                                | tun0   | true  | true  | ''
-      systemd:wg-quick@wg0         | ''                                | ''     | true  | true  | net
-      systemd:wg-quick@wg0         | ''                                | ''     | false | true  | ''
-      systemd:openvpn@office       | ''                                | tun0   | true  | true  | net
-      systemd:openvpn@office       | ''                                | tun0   | false | true  | ''
-      systemd:openvpn@office       | ''                                | eth1   | true  | true  | ''
-      ocf:heartbeat:iface-vlan     | vlan_interface: eth1, vlan_id: 7  | eth1.7 | true  | true  | net
-      ocf:heartbeat:iface-vlan     | vlan_interface: eth1, vlan_id: 7  | eth1   | true  | true  | ''
-      ocf:heartbeat:iface-bridge   | bridge_name: br0                  | br0    | true  | true  | net
-      """)
+          systemd:wg-quick@wg0         | ''                                | wg0    | true  | true  | net
+          systemd:wg-quick@wg0.service | ''                                | wg0    | true  | true  | net
+          systemd:wg-quick@wg0         | ''                                | wg0    | true  | false | ''
+          systemd:wg-quick@wg01        | ''                                | wg0    | true  | true  | ''
+          systemd:wg-quick@wg0         | ''                                | tun0   | true  | true  | ''
+          systemd:wg-quick@wg0         | ''                                | ''     | true  | true  | net
+          systemd:wg-quick@wg0         | ''                                | ''     | false | true  | ''
+          systemd:openvpn@office       | ''                                | tun0   | true  | true  | net
+          systemd:openvpn@office       | ''                                | tun0   | false | true  | ''
+          systemd:openvpn@office       | ''                                | eth1   | true  | true  | ''
+          ocf:heartbeat:iface-vlan     | vlan_interface: eth1, vlan_id: 7  | eth1.7 | true  | true  | net
+          ocf:heartbeat:iface-vlan     | vlan_interface: eth1, vlan_id: 7  | eth1   | true  | true  | ''
+          ocf:heartbeat:iface-bridge   | bridge_name: br0                  | br0    | true  | true  | net
+          """)
   void networkExcusesOnlyItsOwnInterface(
       String agent,
       String parameters,

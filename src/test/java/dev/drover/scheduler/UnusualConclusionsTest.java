@@ -148,10 +148,10 @@ class UnusualConclusionsTest {
             temp.resolve("c.yaml"),
             nodes
                 + """
-            resources:
-              - {primitive: db, agent: "ocf:test:service"}
-              - {primitive: web, agent: "ocf:test:service"}
-            """);
+                resources:
+                  - {primitive: db, agent: "ocf:test:service"}
+                  - {primitive: web, agent: "ocf:test:service"}
+                """);
     return new Scheduler(
             TestRuleEngines.loadUncached(rules),
             new OptionDefaults(Map.of(), Set.of()),

@@ -60,7 +60,8 @@ class NodeInstallerTest {
         hint: fix that, and continue with these commands:
           scp -rpq shop/bob 'root@[fd00::2]:/etc/drover.new'
           sh -c '%1$s'
-          ssh root@fd00::2 '%1$s'"""
+          ssh root@fd00::2 '%1$s'\
+        """
             .formatted(MOVE_AND_START),
         problem.getMessage());
   }
@@ -133,10 +134,9 @@ class NodeInstallerTest {
   void formerDaemonKeepsRunningIfTheCopyFails() {
     failing = "scp";
 
-    assertThatThrownBy(
-            () ->
-                installer("bob=[fd00::2]", PeerRole.MEMBER)
-                    .reinstall(new ClusterFolder(Path.of("shop"))))
+    assertThatThrownBy(() ->
+            installer("bob=[fd00::2]", PeerRole.MEMBER)
+                .reinstall(new ClusterFolder(Path.of("shop"))))
         .hasMessageContaining("systemctl stop drover");
     assertThat(commands).noneMatch(command -> command.contains("systemctl"));
   }

@@ -65,12 +65,10 @@ final class RulelessScheduler implements TransitionPlanner {
     for (Action action : decision.transition().actions()) {
       state.configuration().resources().stream()
           .filter(resource -> resource.id().equals(action.resource()))
-          .forEach(
-              resource ->
-                  calls.put(
-                      action.id(),
-                      new PlannedAgentCall(
-                          resource.agent(), Map.of(), Map.of(), 0, 20_000, "", null)));
+          .forEach(resource ->
+              calls.put(
+                  action.id(),
+                  new PlannedAgentCall(resource.agent(), Map.of(), Map.of(), 0, 20_000, "", null)));
     }
     return new ExecutableDecision(
         decision, calls, ActionOrder.NONE, Map.of(), List.of(), List.of(), Set.of(), Set.of());

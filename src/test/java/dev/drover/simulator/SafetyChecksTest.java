@@ -81,20 +81,14 @@ class SafetyChecksTest {
   @Test
   void planThatIgnoresMandatoryOrderIsViolation() throws InputException {
     TransitionPlanner unordered =
-        withGraph(
-            graph ->
-                new TransitionGraph(
-                    graph.actions(),
-                    graph.dependencies().stream()
-                        .filter(
-                            each ->
-                                !graph
-                                    .actions()
-                                    .get(each.after() - 1)
-                                    .key()
-                                    .equals("address_start_0"))
-                        .toList(),
-                    List.of()));
+        withGraph(graph ->
+            new TransitionGraph(
+                graph.actions(),
+                graph.dependencies().stream()
+                    .filter(each ->
+                        !graph.actions().get(each.after() - 1).key().equals("address_start_0"))
+                    .toList(),
+                List.of()));
     assertEquals(
         List.of("start address on a began before promote db:0 on a had succeeded"),
         lastStep(unordered, CLUSTER + "  - then: []\n").violations());
@@ -103,12 +97,11 @@ class SafetyChecksTest {
   @Test
   void planWithoutPostNotificationIsViolation() throws InputException {
     TransitionPlanner silent =
-        withGraph(
-            graph ->
-                new TransitionGraph(
-                    graph.actions().stream().map(SafetyChecksTest::withoutPostPromoteOnC).toList(),
-                    graph.dependencies(),
-                    List.of()));
+        withGraph(graph ->
+            new TransitionGraph(
+                graph.actions().stream().map(SafetyChecksTest::withoutPostPromoteOnC).toList(),
+                graph.dependencies(),
+                List.of()));
     assertEquals(
         List.of("db on c got no post-promote notification after promote db:0 on a"),
         lastStep(silent, CLUSTER + "  - then: []\n").violations());

@@ -146,11 +146,10 @@ final class ScenarioInterrupter {
         simulator,
         scenario.steps().size(),
         next ->
-            simulator.observeActions(
-                (action, duration) ->
-                    retries.contains(next.get())
-                        ? Optional.of(simulator::retryFencingNow)
-                        : Optional.empty()));
+            simulator.observeActions((action, duration) ->
+                retries.contains(next.get())
+                    ? Optional.of(simulator::retryFencingNow)
+                    : Optional.empty()));
   }
 
   private static String lineAt(List<String> lines, int index) {
@@ -184,14 +183,13 @@ final class ScenarioInterrupter {
     return steps.stream()
         .flatMap(step -> step.performedActions().stream())
         .filter(performed -> performed.executed().action().kind() != ExecutorKind.PSEUDO)
-        .map(
-            performed ->
-                "%s to %s: %s %s"
-                    .formatted(
-                        performed.startTime(),
-                        performed.endTime(),
-                        PerformedActionLog.describe(performed),
-                        new TreeMap<>(performed.meta())))
+        .map(performed ->
+            "%s to %s: %s %s"
+                .formatted(
+                    performed.startTime(),
+                    performed.endTime(),
+                    PerformedActionLog.describe(performed),
+                    new TreeMap<>(performed.meta())))
         .sorted()
         .toList();
   }
@@ -317,11 +315,10 @@ final class ScenarioInterrupter {
         .filter(performed -> performed.executed().action().kind() != ExecutorKind.PSEUDO)
         .filter(performed -> performed.executed().action().task() != Task.MONITOR)
         .limit(60)
-        .map(
-            performed ->
-                Duration.between(report.startTime(), performed.endTime()).toMillis() / 1000.0
-                    + " s "
-                    + PerformedActionLog.describe(performed))
+        .map(performed ->
+            Duration.between(report.startTime(), performed.endTime()).toMillis() / 1000.0
+                + " s "
+                + PerformedActionLog.describe(performed))
         .collect(Collectors.joining(", "));
   }
 

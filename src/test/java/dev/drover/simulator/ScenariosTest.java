@@ -41,9 +41,8 @@ class ScenariosTest {
       for (Path file : files.sorted().toList()) {
         Stream<DynamicTest> scenarios =
             FeatureReader.read(file, warning -> Assertions.fail(warning.toString())).stream()
-                .map(
-                    scenario ->
-                        DynamicTest.dynamicTest(scenario.name(), () -> run(file, scenario)));
+                .map(scenario ->
+                    DynamicTest.dynamicTest(scenario.name(), () -> run(file, scenario)));
         features.add(DynamicContainer.dynamicContainer(file.toString(), scenarios));
       }
     }

@@ -62,11 +62,11 @@ public final class TestValidators {
       String options = margin == 0 ? "" : "x-drover-handover-margin: " + margin + "s";
       String check = "command: newest-block, block-time: icon, interval: " + checkInterval + "s";
       return """
-          nodes: [a, b]
-          defaults: {resource: {resource-stickiness: 100}}
-          resources:
-            - {primitive: power, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: a b}}
-          """
+      nodes: [a, b]
+      defaults: {resource: {resource-stickiness: 100}}
+      resources:
+        - {primitive: power, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: a b}}
+      """
           + resources
               .replace("OPTIONS", "options: {" + options + "}")
               .replace("CHECKS", "checks: {block: {" + check + "}}");

@@ -167,11 +167,13 @@ class ClusterStateMachineTest {
         2,
         """
         {"amendments": [{"kind": "PLACE", "subject": "VIP1", "name": "pcmk2", "value": "INFINITY"}],
-         "by": "ann", "at": 5000}""");
+         "by": "ann", "at": 5000}\
+        """);
     apply(
         3,
         """
-        {"patch": {"quorate": true, "nodes": [], "tickets": []}, "news": ["x"], "fencings": [], "at": 6000}""");
+        {"patch": {"quorate": true, "nodes": [], "tickets": []}, "news": ["x"], "fencings": [], "at": 6000}\
+        """);
     assertEquals(5000, stateMachine.snapshot().overrides().get(0).changedAt());
     List<ClusterEvent> events = stateMachine.snapshot().events();
     assertEquals(

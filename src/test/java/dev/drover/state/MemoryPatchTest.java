@@ -37,10 +37,9 @@ class MemoryPatchTest {
               .at(6));
 
   private final ClusterStateMachine member =
-      new ClusterStateMachine(
-          (name, text) -> {
-            throw new AssertionError();
-          });
+      new ClusterStateMachine((name, text) -> {
+        throw new AssertionError();
+      });
 
   private void apply(StatusPatch patch) throws IOException {
     member.apply(
@@ -67,7 +66,8 @@ class MemoryPatchTest {
     String stored =
         """
         {"role":"STARTED","node":"b","since":2,"departure":null,
-         "moves":[{"time":2,"source":"a","target":"b","cause":"STANDBY"}]}""";
+         "moves":[{"time":2,"source":"a","target":"b","cause":"STANDBY"}]}\
+        """;
     assertThat(MessageCodec.decodeRecorded(stored.getBytes(StandardCharsets.UTF_8), Location.class))
         .isEqualTo(AFTER.memory().locations().get("web"));
   }

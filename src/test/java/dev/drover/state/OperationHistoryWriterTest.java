@@ -32,17 +32,16 @@ class OperationHistoryWriterTest {
 
   private List<String> recordedOperations() {
     return node.operations("shop").stream()
-        .map(
-            op ->
-                op.id()
-                    + " "
-                    + op.key()
-                    + " "
-                    + op.callId()
-                    + " rc="
-                    + op.exitCode()
-                    + " of "
-                    + op.expectedExitCode())
+        .map(op ->
+            op.id()
+                + " "
+                + op.key()
+                + " "
+                + op.callId()
+                + " rc="
+                + op.exitCode()
+                + " of "
+                + op.expectedExitCode())
         .toList();
   }
 

@@ -250,14 +250,13 @@ class ArchitectureTest {
             "io.cucumber..",
             "editor",
             "org.eclipse.lsp4j..");
-    libraries.forEach(
-        (name, library) ->
-            check(
-                noClasses()
-                    .that(not(resideInAPackage(ownPackage(name + ".."))))
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage(library)));
+    libraries.forEach((name, library) ->
+        check(
+            noClasses()
+                .that(not(resideInAPackage(ownPackage(name + ".."))))
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(library)));
     check(
         noClasses()
             .that(not(resideInAPackage(ownPackage("executor.."))))

@@ -27,10 +27,9 @@ class BanRemediesTest {
     String text =
         SafeCluster.with(
             Stream.of(nodes.split(" ", -1))
-                .map(
-                    node ->
-                        "{id: %s, locate: %s, on: %s, role: %s, score: -INFINITY}"
-                            .formatted(prefix + node, resource, node, role))
+                .map(node ->
+                    "{id: %s, locate: %s, on: %s, role: %s, score: -INFINITY}"
+                        .formatted(prefix + node, resource, node, role))
                 .toList());
     Finding finding =
         SuggestionFollower.verify(text, List.of()).stream()

@@ -996,10 +996,8 @@ class BuiltInChecksTest {
                                     .findings())
                             .isEmpty())),
             allCases()
-                .map(
-                    each ->
-                        dynamicTest(
-                            each.check() + " " + each.changes(), () -> check(each, follower))),
+                .map(each ->
+                    dynamicTest(each.check() + " " + each.changes(), () -> check(each, follower))),
             Stream.of(
                 dynamicTest("every rule has fired", BuiltInChecksTest::checkCoverage),
                 dynamicTest("every command was followed", follower::checkCoverage)))
@@ -1011,10 +1009,9 @@ class BuiltInChecksTest {
   Stream<DynamicTest> noSuggestedCommandLosesAFailover() {
     SuggestionFollower follower = new SuggestionFollower(folder);
     return allCases()
-        .map(
-            each ->
-                dynamicTest(
-                    each.check() + " " + each.changes(), () -> compareFailovers(each, follower)));
+        .map(each ->
+            dynamicTest(
+                each.check() + " " + each.changes(), () -> compareFailovers(each, follower)));
   }
 
   private static Stream<Case> allCases() {
@@ -1063,10 +1060,8 @@ class BuiltInChecksTest {
     List<Finding> findings = SuggestionFollower.verify(text, reported(changes));
     findings.forEach(BuiltInChecksTest::checkExplainedSeverity);
     return findings.stream()
-        .filter(
-            finding ->
-                finding.check().equals(mistake.check())
-                    && finding.subject().equals(mistake.subject()))
+        .filter(finding ->
+            finding.check().equals(mistake.check()) && finding.subject().equals(mistake.subject()))
         .toList();
   }
 

@@ -74,13 +74,12 @@ final class Failovers {
   private static List<String> describe(StepReport step, String fault) {
     List<String> sentences = new ArrayList<>();
     for (Map<String, Role> services : step.servicesAfter().values()) {
-      services.forEach(
-          (name, role) -> {
-            sentences.add(name + " runs " + fault);
-            if (role == Role.PROMOTED) {
-              sentences.add(name + " is promoted " + fault);
-            }
-          });
+      services.forEach((name, role) -> {
+        sentences.add(name + " runs " + fault);
+        if (role == Role.PROMOTED) {
+          sentences.add(name + " is promoted " + fault);
+        }
+      });
     }
     return sentences;
   }

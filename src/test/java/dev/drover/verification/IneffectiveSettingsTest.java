@@ -111,11 +111,10 @@ class IneffectiveSettingsTest {
             .matcher(Files.readString(file))
             .results()
             .map(match -> match.group(1))
-            .forEach(
-                name ->
-                    assertThat(PolicyOption.find(name).map(PolicyOption::policy))
-                        .as(name)
-                        .contains(file.getName(2).toString()));
+            .forEach(name ->
+                assertThat(PolicyOption.find(name).map(PolicyOption::policy))
+                    .as(name)
+                    .contains(file.getName(2).toString()));
       }
     }
   }

@@ -158,9 +158,8 @@ class OptionPlacesTest {
   @TestFactory
   Stream<DynamicTest> eachOptionAppliesOrIsReported() {
     return OptionCatalogue.load().all().stream()
-        .map(
-            option ->
-                dynamicTest(option.scope().label() + " " + option.name(), () -> check(option)));
+        .map(option ->
+            dynamicTest(option.scope().label() + " " + option.name(), () -> check(option)));
   }
 
   private static void check(OptionDefinition option) {

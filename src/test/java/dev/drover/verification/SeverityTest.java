@@ -97,11 +97,10 @@ class SeverityTest {
                 "{locate: db-clone, on: c, score: -INFINITY}"))
         .filteredOn(finding -> finding.check().equals("voter-is-probed"))
         .singleElement()
-        .satisfies(
-            finding ->
-                assertThat(finding.text())
-                    .contains("db-clone, site are")
-                    .endsWith("blocks the service"));
+        .satisfies(finding ->
+            assertThat(finding.text())
+                .contains("db-clone, site are")
+                .endsWith("blocks the service"));
   }
 
   @Test

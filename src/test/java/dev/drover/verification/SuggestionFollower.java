@@ -100,9 +100,8 @@ final class SuggestionFollower {
     String after = run(finding.commands(), prepare(finding, text));
     assertThat(verify(after, reported))
         .as("findings after %s", finding.command())
-        .noneMatch(
-            each ->
-                each.check().equals(finding.check()) && each.subject().equals(finding.subject()))
+        .noneMatch(each ->
+            each.check().equals(finding.check()) && each.subject().equals(finding.subject()))
         .allMatch(
             each -> known.contains(each.check()) || each.severity() == Finding.Severity.ADVICE);
     // If several rules have fired, it is unknown whose command this was.

@@ -154,9 +154,8 @@ class VerificationTest {
         Verification.of(
             SafeCluster.SCHEDULER
                 .decide(state, SafeCluster.NOW)
-                .withChecks(
-                    reported ->
-                        new ConfigurationChecks.Result(List.of(leak), Set.of("weak"), Set.of())),
+                .withChecks(reported ->
+                    new ConfigurationChecks.Result(List.of(leak), Set.of("weak"), Set.of())),
             state,
             SafeCluster.NOW,
             Observations.NONE,
@@ -259,16 +258,16 @@ class VerificationTest {
         Files.writeString(
             folder.resolve("s.yaml"),
             """
-        scenario: findings
-        cluster: cluster.yaml
-        steps:
-          - when: [{cluster-options: {maintenance-mode: true}}]
-            then:
-              - {finding: [maintenance-on, no-monitor]}
-              - {no-finding: no-monitor, for: db}
-              - {no-finding: no-monitor, for: web}
-              - {no-finding: no-monitr}
-        """);
+            scenario: findings
+            cluster: cluster.yaml
+            steps:
+              - when: [{cluster-options: {maintenance-mode: true}}]
+                then:
+                  - {finding: [maintenance-on, no-monitor]}
+                  - {no-finding: no-monitor, for: db}
+                  - {no-finding: no-monitor, for: web}
+                  - {no-finding: no-monitr}
+            """);
     assertThat(
             ScenarioSimulator.run(
                     SafeCluster.SCHEDULER::decideWithAgentCalls, TestScenarioFiles.read(file))
@@ -283,23 +282,23 @@ class VerificationTest {
     UnitDefinitions units =
         new UnitDefinitions(
             """
-        Type=oneshot
-        TimeoutStopUSec=1min 30s
-        RemainAfterExit=yes
-        KillMode=process
-        ExecStart={ path=/bin/up ; argv[]=/bin/up -d ; ignore_errors=no ; start_time=[n/a] ; pid=0 }
-        ExecStop={ path=/bin/one ; argv[]=/bin/one x ; ignore_errors=no ; pid=0 }
-        ExecStop={ path=/bin/two ; argv[]=/bin/two ; ignore_errors=yes ; pid=0 }
-        Names=web.service alias.service
-        LoadState=loaded
+            Type=oneshot
+            TimeoutStopUSec=1min 30s
+            RemainAfterExit=yes
+            KillMode=process
+            ExecStart={ path=/bin/up ; argv[]=/bin/up -d ; ignore_errors=no ; start_time=[n/a] ; pid=0 }
+            ExecStop={ path=/bin/one ; argv[]=/bin/one x ; ignore_errors=no ; pid=0 }
+            ExecStop={ path=/bin/two ; argv[]=/bin/two ; ignore_errors=yes ; pid=0 }
+            Names=web.service alias.service
+            LoadState=loaded
 
-        ExecStop={ path=/bin/two ; argv[]=/bin/two ; ignore_errors=yes ; pid=0 }
-        Names=lenient.service
-        LoadState=loaded
+            ExecStop={ path=/bin/two ; argv[]=/bin/two ; ignore_errors=yes ; pid=0 }
+            Names=lenient.service
+            LoadState=loaded
 
-        Names=gone.service
-        LoadState=not-found
-        """);
+            Names=gone.service
+            LoadState=not-found
+            """);
     assertThat(units.describe("alias.service", "web", "a"))
         .contains(
             new ReportedUnit(

@@ -108,9 +108,8 @@ public final class ClusterProblemFinder {
       ClusterProblem problem, List<InstanceProgress> progress) {
     boolean isReplaced =
         progress.stream()
-            .anyMatch(
-                each ->
-                    each.primitive().equals(problem.subject()) && each.replaces(problem.remedy()));
+            .anyMatch(each ->
+                each.primitive().equals(problem.subject()) && each.replaces(problem.remedy()));
     return isReplaced ? withoutRemedy(problem) : problem;
   }
 

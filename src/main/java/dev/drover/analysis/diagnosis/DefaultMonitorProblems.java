@@ -23,14 +23,13 @@ final class DefaultMonitorProblems extends ProblemSearch {
         .filter(monitor -> isRunningUnseen(monitor, state))
         .map(DefaultMonitor::primitive)
         .distinct()
-        .forEach(
-            primitive ->
-                warning(
-                    ProblemId.NEVER_SEEN_RUNNING,
-                    primitive,
-                    primitive
-                        + " counts as started, but its monitor has never found it running, so it is not restarted",
-                    RemedyKind.RESTART_OR_DISABLE_MONITOR.of(primitive)));
+        .forEach(primitive ->
+            warning(
+                ProblemId.NEVER_SEEN_RUNNING,
+                primitive,
+                primitive
+                    + " counts as started, but its monitor has never found it running, so it is not restarted",
+                RemedyKind.RESTART_OR_DISABLE_MONITOR.of(primitive)));
     return problems;
   }
 

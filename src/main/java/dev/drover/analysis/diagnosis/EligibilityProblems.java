@@ -131,12 +131,11 @@ public final class EligibilityProblems {
         .status()
         .findNode(node)
         .map(found -> found.attributes().get(name))
-        .or(
-            () ->
-                state
-                    .configuration()
-                    .findNode(node)
-                    .map(found -> SettingSet.combine(found.attributes()).get(name)));
+        .or(() ->
+            state
+                .configuration()
+                .findNode(node)
+                .map(found -> SettingSet.combine(found.attributes()).get(name)));
   }
 
   private Stream<Marked> findMarked() {
@@ -153,13 +152,12 @@ public final class EligibilityProblems {
         .collect(Grouping.by(ResourceAssessment::baseName))
         .entrySet()
         .stream()
-        .map(
-            each ->
-                new Marked(
-                    service.id(),
-                    each.getKey(),
-                    each.getValue(),
-                    IneligibilityAttribute.findMarkedNodes(configuration, each.getKey())))
+        .map(each ->
+            new Marked(
+                service.id(),
+                each.getKey(),
+                each.getValue(),
+                IneligibilityAttribute.findMarkedNodes(configuration, each.getKey())))
         .filter(marked -> !marked.nodes.isEmpty());
   }
 
@@ -172,13 +170,12 @@ public final class EligibilityProblems {
   /** Leaves out the unmarked nodes that are available, and still get no instance. */
   private Stream<String> candidates(Marked marked) {
     return decision.assessment().nodes().stream()
-        .filter(
-            node ->
-                marked.nodes.contains(node.name())
-                    || !node.online()
-                    || node.standby()
-                    || marked.runsOn(node.name())
-                    || isPlacedOn(marked, node.name()))
+        .filter(node ->
+            marked.nodes.contains(node.name())
+                || !node.online()
+                || node.standby()
+                || marked.runsOn(node.name())
+                || isPlacedOn(marked, node.name()))
         .map(NodeAssessment::name);
   }
 

@@ -61,14 +61,13 @@ public final class HealthProblems {
     return site.memberNames().stream()
         .filter(member -> !member.equals(site.node()))
         .filter(member -> health.isFaulty(member) || blocksVote(health, member, configuration))
-        .map(
-            member ->
-                ClusterProblem.error(
-                    ProblemId.NODE_UNFENCED,
-                    ClusterProblem.CLUSTER,
-                    "%s does not work, and cannot be fenced: no service is started, moved or recovered until it works or has given up its vote"
-                        .formatted(member),
-                    RemedyKind.RETURN_OR_CONFIRM.of(member)))
+        .map(member ->
+            ClusterProblem.error(
+                ProblemId.NODE_UNFENCED,
+                ClusterProblem.CLUSTER,
+                "%s does not work, and cannot be fenced: no service is started, moved or recovered until it works or has given up its vote"
+                    .formatted(member),
+                RemedyKind.RETURN_OR_CONFIRM.of(member)))
         .toList();
   }
 

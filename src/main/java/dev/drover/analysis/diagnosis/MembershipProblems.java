@@ -169,11 +169,10 @@ final class MembershipProblems extends ProblemSearch {
 
   private boolean wasFencedAfter(Instant time, String node) {
     return observation.fencingHistory().stream()
-        .anyMatch(
-            fencing ->
-                fencing.target().equals(node)
-                    && fencing.state() == FencingReportEntry.State.SUCCESSFUL
-                    && !fencing.at().isBefore(time));
+        .anyMatch(fencing ->
+            fencing.target().equals(node)
+                && fencing.state() == FencingReportEntry.State.SUCCESSFUL
+                && !fencing.at().isBefore(time));
   }
 
   private void addMissingWorkerNodes(List<OtherNode> missing) {

@@ -69,11 +69,10 @@ final class ResourceObservations {
             .collect(Collectors.toSet());
     Set<String> nodesLeftAlone =
         decision.assessment().nodes().stream()
-            .filter(
-                node ->
-                    node.maintenance()
-                        || observation.awaitsLostMember(node.name())
-                        || hasLeftServices(node.name()))
+            .filter(node ->
+                node.maintenance()
+                    || observation.awaitsLostMember(node.name())
+                    || hasLeftServices(node.name()))
             .map(NodeAssessment::name)
             .collect(Collectors.toSet());
     Map<String, List<String>> failedOn = findNodesWithFailures();
@@ -115,12 +114,11 @@ final class ResourceObservations {
     Map<String, List<String>> nodes = new HashMap<>();
     for (NodeState node : observation.state().status().nodes()) {
       FailCount.read(node.attributes(), InstanceName::primitiveOf)
-          .forEach(
-              (name, failures) -> {
-                if (failures.count().isPositive()) {
-                  nodes.computeIfAbsent(name, first -> new ArrayList<>()).add(node.name());
-                }
-              });
+          .forEach((name, failures) -> {
+            if (failures.count().isPositive()) {
+              nodes.computeIfAbsent(name, first -> new ArrayList<>()).add(node.name());
+            }
+          });
     }
     return nodes;
   }

@@ -55,15 +55,13 @@ public final class ServiceHealth {
         .filter(each -> !checks.getOrDefault(each.baseName(), List.of()).isEmpty())
         .filter(each -> !CheckConfig.NODE_AGENT.equals(each.agent()))
         .collect(Grouping.by(each -> each.unique() ? each.id() : each.baseName()))
-        .forEach(
-            (name, instances) -> {
-              String primitive = instances.get(0).baseName();
-              failures
-                  .computeIfAbsent(primitive, first -> new TreeMap<>())
-                  .putAll(
-                      health.failuresOf(
-                          name, instances, checks.getOrDefault(primitive, List.of())));
-            });
+        .forEach((name, instances) -> {
+          String primitive = instances.get(0).baseName();
+          failures
+              .computeIfAbsent(primitive, first -> new TreeMap<>())
+              .putAll(
+                  health.failuresOf(name, instances, checks.getOrDefault(primitive, List.of())));
+        });
     return failures;
   }
 
@@ -115,12 +113,11 @@ public final class ServiceHealth {
     Set<String> nodes = new HashSet<>();
     instance
         .roles()
-        .forEach(
-            (node, role) -> {
-              if (role.isActive() && anyApplies(checks, role == Role.PROMOTED)) {
-                nodes.add(node);
-              }
-            });
+        .forEach((node, role) -> {
+          if (role.isActive() && anyApplies(checks, role == Role.PROMOTED)) {
+            nodes.add(node);
+          }
+        });
     observation.decision().transition().executedActions().stream()
         .filter(action -> instance.id().equals(action.resource()) && action.node() != null)
         .filter(action -> action.task().isStartOrPromote())

@@ -37,13 +37,12 @@ public final class SingleNodeServices {
   public static SortedMap<String, GuardedService> projectsIn(Configuration configuration) {
     SortedMap<String, GuardedService> projects = new TreeMap<>();
     find(configuration)
-        .forEach(
-            (service, resource) -> {
-              if (!AutostartFinder.isUnit(service)) {
-                AgentId agent = new AgentId("compose", null, service);
-                projects.put(resource, new GuardedService(agent, StartGuard.DEFAULT));
-              }
-            });
+        .forEach((service, resource) -> {
+          if (!AutostartFinder.isUnit(service)) {
+            AgentId agent = new AgentId("compose", null, service);
+            projects.put(resource, new GuardedService(agent, StartGuard.DEFAULT));
+          }
+        });
     return projects;
   }
 
@@ -61,10 +60,8 @@ public final class SingleNodeServices {
       new TreeMap<>(enabled)
           .entrySet().stream()
               .filter(node -> node.getValue().atBoot().contains(service.getKey()))
-              .filter(
-                  node ->
-                      !isPrevented(
-                          service.getKey(), guarded.get(service.getValue()), node.getValue()))
+              .filter(node ->
+                  !isPrevented(service.getKey(), guarded.get(service.getValue()), node.getValue()))
               .forEach(
                   node -> facts.add(new StartsAtBoot(service.getValue(), node.getKey(), command)));
     }

@@ -59,14 +59,13 @@ public final class UnitStarters {
   public List<StartedByOtherUnit> find(Map<String, Autostarts> answers) {
     List<StartedByOtherUnit> facts = new ArrayList<>();
     new TreeMap<>(answers)
-        .forEach(
-            (node, found) ->
-                found.starters().stream()
-                    .sorted(
-                        Comparator.comparing(UnitStarter::unit)
-                            .thenComparing(starter -> starter.relation().property())
-                            .thenComparing(UnitStarter::starter))
-                    .forEach(starter -> add(node, starter, facts)));
+        .forEach((node, found) ->
+            found.starters().stream()
+                .sorted(
+                    Comparator.comparing(UnitStarter::unit)
+                        .thenComparing(starter -> starter.relation().property())
+                        .thenComparing(UnitStarter::starter))
+                .forEach(starter -> add(node, starter, facts)));
     return facts;
   }
 

@@ -46,11 +46,10 @@ public final class ClusterChanges {
 
   private static Map<String, String> withoutNumbers(Map<String, String> attributes) {
     Map<String, String> result = new HashMap<>(attributes);
-    result.replaceAll(
-        (name, value) ->
-            !RememberedAttributes.isClusterAttribute(name) && NUMBER.matcher(value).matches()
-                ? ""
-                : value);
+    result.replaceAll((name, value) ->
+        !RememberedAttributes.isClusterAttribute(name) && NUMBER.matcher(value).matches()
+            ? ""
+            : value);
     return result;
   }
 }

@@ -60,13 +60,12 @@ final class DeviceResults {
     return devices.stream()
         .filter(device -> device.mayFence(target))
         .map(FencingTargetOptions::id)
-        .flatMap(
-            name ->
-                findFailedOperation(name, target)
-                    .or(() -> findFailedFencing(name, target))
-                    .map(error -> new BrokenDevice(name, error, RemedyKind.REPAIR_FAILED_DEVICE))
-                    .or(() -> findFailedExamination(name, target))
-                    .stream())
+        .flatMap(name ->
+            findFailedOperation(name, target)
+                .or(() -> findFailedFencing(name, target))
+                .map(error -> new BrokenDevice(name, error, RemedyKind.REPAIR_FAILED_DEVICE))
+                .or(() -> findFailedExamination(name, target))
+                .stream())
         .toList();
   }
 
@@ -119,19 +118,17 @@ final class DeviceResults {
             .toList();
     List<JudgedFault> faults =
         users.stream()
-            .flatMap(
-                member ->
-                    obstaclesOn(member).filter(each -> each.subject().equals(subject)).limit(1))
+            .flatMap(member ->
+                obstaclesOn(member).filter(each -> each.subject().equals(subject)).limit(1))
             .toList();
     return faults.stream()
         .findFirst()
         .filter(first -> faults.size() == users.size())
-        .map(
-            first ->
-                new BrokenDevice(
-                    device,
-                    "on %s: %s".formatted(first.node(), first.fault().reason()),
-                    RemedyKind.REPAIR_EXAMINED_DEVICE));
+        .map(first ->
+            new BrokenDevice(
+                device,
+                "on %s: %s".formatted(first.node(), first.fault().reason()),
+                RemedyKind.REPAIR_EXAMINED_DEVICE));
   }
 
   /** Returns why the other member of a pair would take itself for the one without a network. */

@@ -52,15 +52,14 @@ record FaultForecast(Forecast firstChoice, Forecast afterFailedStarts) {
 
   private static Stream<ScenarioEvent> failuresOf(JudgedFault fault) {
     return Stream.of(Task.START, Task.PROMOTE)
-        .map(
-            task ->
-                new AgentEvent.OperationFails(
-                    fault.subject().resource(),
-                    task.text(),
-                    fault.node(),
-                    OcfExitCode.GENERIC_ERROR,
-                    Integer.MAX_VALUE,
-                    ""));
+        .map(task ->
+            new AgentEvent.OperationFails(
+                fault.subject().resource(),
+                task.text(),
+                fault.node(),
+                OcfExitCode.GENERIC_ERROR,
+                Integer.MAX_VALUE,
+                ""));
   }
 
   /**

@@ -44,24 +44,22 @@ public final class ReadinessEvents {
     boolean isReady = readiness.verdict() == ClusterReadiness.Verdict.READY;
     List<EventLine> events = new ArrayList<>();
     readiness.services().stream()
-        .filter(
-            each ->
-                !isReady
-                    && each.isComplete()
-                    && !each.isAtRisk()
-                    && servicesAtRisk.contains(each.service()))
+        .filter(each ->
+            !isReady
+                && each.isComplete()
+                && !each.isAtRisk()
+                && servicesAtRisk.contains(each.service()))
         .limit(MAX_EVENTS)
         .forEach(
             each -> events.add(EventLine.info(PREFIX + each.service() + " is no longer at risk.")));
     sentences.stream()
         .filter(sentence -> !earlier.contains(sentence))
         .limit(MAX_EVENTS)
-        .forEach(
-            sentence ->
-                events.add(
-                    isReady
-                        ? EventLine.info(PREFIX + sentence)
-                        : EventLine.problem(PREFIX + sentence)));
+        .forEach(sentence ->
+            events.add(
+                isReady
+                    ? EventLine.info(PREFIX + sentence)
+                    : EventLine.problem(PREFIX + sentence)));
     reported = sentences;
     servicesAtRisk =
         readiness.services().stream()

@@ -293,13 +293,12 @@ public final class ReadinessPredictor {
   private Optional<ClusterProblem> findPendingFencing() {
     return decision.assessment().uncleanNodes().stream()
         .findFirst()
-        .map(
-            node ->
-                ClusterProblem.warning(
-                    ProblemId.FENCING_PENDING,
-                    node,
-                    node + " is not fenced yet",
-                    RemedyKind.ASK_WHY.of(node)));
+        .map(node ->
+            ClusterProblem.warning(
+                ProblemId.FENCING_PENDING,
+                node,
+                node + " is not fenced yet",
+                RemedyKind.ASK_WHY.of(node)));
   }
 
   /** Nothing starts. Only a member of a pair keeps the instances that it runs already. */
@@ -336,10 +335,8 @@ public final class ReadinessPredictor {
           failure.service,
           obstacle
               .or(this::findPendingFencing)
-              .map(
-                  found ->
-                      withoutTakeover(
-                          failure.service, Trigger.SERVICE_FAILURE, failure.node, found))
+              .map(found ->
+                  withoutTakeover(failure.service, Trigger.SERVICE_FAILURE, failure.node, found))
               .orElseGet(
                   () -> judge(failure.service, Trigger.SERVICE_FAILURE, failure.node, result)));
     }
@@ -370,16 +367,14 @@ public final class ReadinessPredictor {
         .filter(target -> !target.equals(node))
         .flatMap(target -> result.findObstacleOn(target, service.config).stream())
         .findFirst()
-        .or(
-            () ->
-                result
-                    .findFailedExamination(node, service.config)
-                    .filter(found -> effect.nodes().contains(node)))
+        .or(() ->
+            result
+                .findFailedExamination(node, service.config)
+                .filter(found -> effect.nodes().contains(node)))
         .map(obstacle -> staysDown(trigger, node, obstacle))
-        .orElseGet(
-            () ->
-                new FaultPrediction(
-                    trigger, node, effect.nodes(), result.recoveryTimeOf(service.config), null));
+        .orElseGet(() ->
+            new FaultPrediction(
+                trigger, node, effect.nodes(), result.recoveryTimeOf(service.config), null));
   }
 
   private static FaultPrediction staysDown(Trigger trigger, String node, ClusterProblem obstacle) {

@@ -35,13 +35,12 @@ public final class DatabaseProblems extends ProblemSearch {
   private void addNode(SignerConfig signer, NodeState node) {
     DatabaseUse.of(signer.resource(), node).ifPresent(use -> addSigner(signer, node, use));
     DatabaseMismatch.findOfLastRun(signer, node)
-        .ifPresent(
-            cause ->
-                error(
-                    ProblemId.SIGNER_DATABASE_DIFFERS,
-                    signer.resource(),
-                    cause + ", so it cannot be handed over to that node",
-                    RemedyKind.CONFIRM_SIGNER_DATABASE.of(signer.resource(), node.name())));
+        .ifPresent(cause ->
+            error(
+                ProblemId.SIGNER_DATABASE_DIFFERS,
+                signer.resource(),
+                cause + ", so it cannot be handed over to that node",
+                RemedyKind.CONFIRM_SIGNER_DATABASE.of(signer.resource(), node.name())));
     for (String follower : signer.followers()) {
       if (!follower.equals(signer.resource())) {
         DatabaseUse.of(follower, node)

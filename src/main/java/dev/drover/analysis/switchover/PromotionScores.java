@@ -52,11 +52,10 @@ record PromotionScores(ClusterState state, Set<String> primitives) {
         .status()
         .findNode(node)
         .map(found -> found.attributes().get(attribute))
-        .or(
-            () ->
-                state.configuration().findNode(node).stream()
-                    .flatMap(found -> found.attributes().stream())
-                    .flatMap(set -> Optional.ofNullable(set.values().get(attribute)).stream())
-                    .findFirst());
+        .or(() ->
+            state.configuration().findNode(node).stream()
+                .flatMap(found -> found.attributes().stream())
+                .flatMap(set -> Optional.ofNullable(set.values().get(attribute)).stream())
+                .findFirst());
   }
 }

@@ -152,10 +152,9 @@ public final class RestartPlanner {
         .flatMap(service.decision().assessment().examinations()::obstaclesOn)
         .filter(fault -> service.primitiveNames().contains(fault.subject().resource()))
         .findFirst()
-        .map(
-            fault ->
-                "%s%nhint: repair that on %s, %s"
-                    .formatted(fault.describe(), fault.node(), FORCE_HINT));
+        .map(fault ->
+            "%s%nhint: repair that on %s, %s"
+                .formatted(fault.describe(), fault.node(), FORCE_HINT));
   }
 
   /** After a restart has failed on the only standby, the next one would begin with the primary. */
@@ -168,23 +167,21 @@ public final class RestartPlanner {
         .filter(node -> node.belongsToCluster() && record.spares().contains(node.name()))
         .filter(node -> hasFailed(service, node))
         .findFirst()
-        .map(
-            node ->
-                "%s has failed on %s and does not run there, so nothing shows that it would start again on %s%nhint: fix the cause and run `drover resource cleanup %s`, %s"
-                    .formatted(
-                        service.name(),
-                        node.name(),
-                        record.primary(),
-                        ShellCommand.quote(service.name()),
-                        FORCE_HINT));
+        .map(node ->
+            "%s has failed on %s and does not run there, so nothing shows that it would start again on %s%nhint: fix the cause and run `drover resource cleanup %s`, %s"
+                .formatted(
+                    service.name(),
+                    node.name(),
+                    record.primary(),
+                    ShellCommand.quote(service.name()),
+                    FORCE_HINT));
   }
 
   private static boolean hasFailed(SwitchedService service, NodeState node) {
     return FailCount.read(node.attributes(), InstanceName::primitiveOf).entrySet().stream()
-        .anyMatch(
-            each ->
-                service.primitiveNames().contains(each.getKey())
-                    && each.getValue().count().isPositive());
+        .anyMatch(each ->
+            service.primitiveNames().contains(each.getKey())
+                && each.getValue().count().isPositive());
   }
 
   /** Simulates the stop on each host, and then the whole restart. */
@@ -227,10 +224,9 @@ public final class RestartPlanner {
             .map(DefeatedRequest::sentence);
     boolean keepsPrimary =
         service.primitiveNames().stream()
-            .anyMatch(
-                name ->
-                    stop.expected().roles().getOrDefault(name, Map.of()).get(step.primary())
-                        == Role.PROMOTED);
+            .anyMatch(name ->
+                stop.expected().roles().getOrDefault(name, Map.of()).get(step.primary())
+                    == Role.PROMOTED);
     if (hold.isPresent() || step.isAtPrimary() || keepsPrimary) {
       return hold;
     }

@@ -125,9 +125,8 @@ public final class RestartSupervisor {
       return proceed(record.afterStop());
     }
     return held().decision().explanation().defeatedRequests().stream()
-        .filter(
-            request ->
-                request.concerns(free.primitiveNames()) && record.node().equals(request.node()))
+        .filter(request ->
+            request.concerns(free.primitiveNames()) && record.node().equals(request.node()))
         .findFirst()
         .map(DefeatedRequest::sentence)
         .map(this::fail)
@@ -211,10 +210,9 @@ public final class RestartSupervisor {
   private RestartStep await(Awaited awaited, String situation) {
     String text =
         InstanceProgress.findAll(state, assessment()).stream()
-            .filter(
-                each ->
-                    each.node().equals(record.node())
-                        && free.primitiveNames().contains(each.primitive()))
+            .filter(each ->
+                each.node().equals(record.node())
+                    && free.primitiveNames().contains(each.primitive()))
             .findFirst()
             .map(each -> situation + ": " + each.describe())
             .orElse(situation);

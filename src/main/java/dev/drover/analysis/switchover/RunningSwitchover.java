@@ -105,10 +105,8 @@ record RunningSwitchover(
    */
   Optional<String> findStoppedPart() {
     return parts()
-        .filter(
-            part ->
-                part.targetRole() == Role.STOPPED
-                    && record.expectedParts().contains(part.baseName()))
+        .filter(part ->
+            part.targetRole() == Role.STOPPED && record.expectedParts().contains(part.baseName()))
         .findFirst()
         .map(part -> "an operator has stopped " + part.baseName());
   }

@@ -37,12 +37,8 @@ record SwitchedService(Decision decision, ResourceAssessment resource) {
   /** Finds the service that has this name, or contains a resource with it. */
   static Optional<SwitchedService> find(Decision decision, String name) {
     return allIn(decision)
-        .filter(
-            service ->
-                service
-                    .resource
-                    .selfAndDescendants()
-                    .anyMatch(part -> part.baseName().equals(name)))
+        .filter(service ->
+            service.resource.selfAndDescendants().anyMatch(part -> part.baseName().equals(name)))
         .findFirst();
   }
 
@@ -129,12 +125,11 @@ record SwitchedService(Decision decision, ResourceAssessment resource) {
   boolean isBlocked() {
     Set<String> ids = resource.primitives().map(ResourceAssessment::id).collect(Collectors.toSet());
     return ChangeSummary.of(decision).stream()
-        .anyMatch(
-            change ->
-                change instanceof ResourceChange own
-                    && own.blocked()
-                    && ids.contains(own.resource())
-                    && (own.nextRole() == Role.PROMOTED || !isPromotable()));
+        .anyMatch(change ->
+            change instanceof ResourceChange own
+                && own.blocked()
+                && ids.contains(own.resource())
+                && (own.nextRole() == Role.PROMOTED || !isPromotable()));
   }
 
   /**
@@ -151,12 +146,10 @@ record SwitchedService(Decision decision, ResourceAssessment resource) {
   boolean isHeldBackFrom(String node) {
     return decision.executionPolicy().timedWaits().waits().stream()
         .filter(wait -> wait.node() == null || node.equals(wait.node()))
-        .anyMatch(
-            wait ->
-                resource
-                    .selfAndDescendants()
-                    .anyMatch(
-                        part -> List.of(part.id(), part.baseName()).contains(wait.resource())));
+        .anyMatch(wait ->
+            resource
+                .selfAndDescendants()
+                .anyMatch(part -> List.of(part.id(), part.baseName()).contains(wait.resource())));
   }
 
   /** Returns why the decision does not give the service to a node, with a hint if there is one. */
@@ -164,16 +157,14 @@ record SwitchedService(Decision decision, ResourceAssessment resource) {
     return suitabilityOf(node)
         .flatMap(each -> Stream.ofNullable(each.promotionObstacle()))
         .findFirst()
-        .map(
-            cause ->
-                "`%s` is not promoted on `%s`: %s%nhint: see `drover why --full %s`"
-                    .formatted(name(), node, cause, ShellCommand.quote(name())))
-        .or(
-            () ->
-                decision
-                    .explanation()
-                    .explainMove(name(), node, Score.INFINITY, isPromotable())
-                    .map(StateReferenceCommands::describe));
+        .map(cause ->
+            "`%s` is not promoted on `%s`: %s%nhint: see `drover why --full %s`"
+                .formatted(name(), node, cause, ShellCommand.quote(name())))
+        .or(() ->
+            decision
+                .explanation()
+                .explainMove(name(), node, Score.INFINITY, isPromotable())
+                .map(StateReferenceCommands::describe));
   }
 
   /** Returns {@link #explainObstacle}, or else where to look for the cause. */

@@ -161,14 +161,12 @@ public final class SwitchoverPlanner {
     }
     return service.primitiveNames().stream()
         .sorted()
-        .filter(
-            name ->
-                IneligibilityAttribute.findMarkedNodes(configuration, name).containsAll(targets))
+        .filter(name ->
+            IneligibilityAttribute.findMarkedNodes(configuration, name).containsAll(targets))
         .findFirst()
-        .map(
-            name ->
-                "%s not eligible for the promotion of %s, and may lack the latest data%nhint: wait until the primary has removed the mark, which it does when a node has caught up"
-                    .formatted(ProblemText.namesWith(targets, "is", "are"), name));
+        .map(name ->
+            "%s not eligible for the promotion of %s, and may lack the latest data%nhint: wait until the primary has removed the mark, which it does when a node has caught up"
+                .formatted(ProblemText.namesWith(targets, "is", "are"), name));
   }
 
   private static Verdict join(SwitchedService service, SwitchoverId id, @Nullable String node) {
@@ -300,25 +298,22 @@ public final class SwitchoverPlanner {
   /** Failures below the threshold prevent no failover, but their cause may still be there. */
   private Stream<String> describeEarlierFailures(SwitchoverRecord record) {
     return cluster.state().status().findNode(record.target()).stream()
-        .flatMap(
-            node ->
-                FailCount.read(node.attributes(), InstanceName::primitiveOf).entrySet().stream())
+        .flatMap(node ->
+            FailCount.read(node.attributes(), InstanceName::primitiveOf).entrySet().stream())
         .filter(
             each -> record.parts().contains(each.getKey()) && each.getValue().count().value() > 0)
-        .map(
-            each ->
-                "%s has failed on %s since its last cleanup, and may fail there again"
-                    .formatted(each.getKey(), record.target()));
+        .map(each ->
+            "%s has failed on %s since its last cleanup, and may fail there again"
+                .formatted(each.getKey(), record.target()));
   }
 
   private static Optional<String> findReportedObstacle(Forecast prediction) {
     return prediction
         .ignoredSwitchoverObstacles()
         .findFirst()
-        .map(
-            fault ->
-                fault.describe()
-                    + "\nhint: remove that cause or wait until it has ended, and run the command again");
+        .map(fault ->
+            fault.describe()
+                + "\nhint: remove that cause or wait until it has ended, and run the command again");
   }
 
   /** This includes the services that would move along. */
@@ -326,10 +321,9 @@ public final class SwitchoverPlanner {
     return prediction
         .failedExaminationsOn(target)
         .findFirst()
-        .map(
-            fault ->
-                "%s%nhint: repair that on %s, and run the command again"
-                    .formatted(fault.describe(), target));
+        .map(fault ->
+            "%s%nhint: repair that on %s, and run the command again"
+                .formatted(fault.describe(), target));
   }
 
   private static List<HandoverWait> findNewHandovers(Decision before, Decision after) {
@@ -381,9 +375,8 @@ public final class SwitchoverPlanner {
     return handovers.stream()
         .map(HandoverWait::margin)
         .max(Comparator.naturalOrder())
-        .map(
-            margin ->
-                ", after a margin of %s and a new block".formatted(DurationFormat.format(margin)))
+        .map(margin ->
+            ", after a margin of %s and a new block".formatted(DurationFormat.format(margin)))
         .orElse("");
   }
 

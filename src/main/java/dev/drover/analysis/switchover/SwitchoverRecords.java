@@ -102,10 +102,8 @@ final class SwitchoverRecords {
                 clone.name().equals(service.name())
                     || clone
                         .findLastLocation(state)
-                        .filter(
-                            at ->
-                                at.node().equals(id.node())
-                                    && nodeBefore(id.node(), at).equals(source))
+                        .filter(at ->
+                            at.node().equals(id.node()) && nodeBefore(id.node(), at).equals(source))
                         .isPresent()),
         readTimes(state, id.node(), parts, List.of(CheckConfig.FAILED_AT)),
         null,

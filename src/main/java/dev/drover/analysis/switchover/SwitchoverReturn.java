@@ -103,10 +103,9 @@ final class SwitchoverReturn {
   private Duration timeSinceArrival() {
     return service
         .findLastLocation(running.state())
-        .map(
-            last ->
-                Duration.between(
-                    Instant.ofEpochMilli(Math.max(last.since(), record.begunAt())), judge.now()))
+        .map(last ->
+            Duration.between(
+                Instant.ofEpochMilli(Math.max(last.since(), record.begunAt())), judge.now()))
         .orElse(running.age());
   }
 

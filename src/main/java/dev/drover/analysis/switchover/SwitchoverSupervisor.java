@@ -147,10 +147,9 @@ public final class SwitchoverSupervisor {
     return running.answers().stream()
         .filter(answer -> answer.result() != Result.ANSWERS_OTHERS)
         .findFirst()
-        .map(
-            answer ->
-                new SwitchoverProgress(
-                    success.stage(), success.text() + ", but " + describe(answer, running)))
+        .map(answer ->
+            new SwitchoverProgress(
+                success.stage(), success.text() + ", but " + describe(answer, running)))
         .orElse(success);
   }
 

@@ -58,9 +58,8 @@ final class TargetHealth {
     return record.parts().stream()
         .filter(part -> findFailureOf(part).isPresent())
         .findFirst()
-        .map(
-            part ->
-                "%s has failed on %s (%s)".formatted(part, record.target(), describeFailure(part)));
+        .map(part ->
+            "%s has failed on %s (%s)".formatted(part, record.target(), describeFailure(part)));
   }
 
   /** Describes how a part has failed since the record began. */
@@ -134,12 +133,11 @@ final class TargetHealth {
   boolean isUp() {
     return record.parts().stream().noneMatch(this::lacksPlace)
         && instances()
-            .allMatch(
-                each ->
-                    each.activeOn().contains(record.target())
-                        && !each.failed()
-                        && !SwitchedService.isChanging(each)
-                        && (each.role() == Role.PROMOTED) == isToBePromoted(each));
+            .allMatch(each ->
+                each.activeOn().contains(record.target())
+                    && !each.failed()
+                    && !SwitchedService.isChanging(each)
+                    && (each.role() == Role.PROMOTED) == isToBePromoted(each));
   }
 
   /** Returns a part whose checks have not passed in its present role. */

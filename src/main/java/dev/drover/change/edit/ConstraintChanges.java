@@ -89,11 +89,10 @@ public final class ConstraintChanges {
         withOptions(
             order,
             rest.subList(thenLength, rest.size()).stream()
-                .map(
-                    word ->
-                        word.matches("(non)?symmetrical")
-                            ? "symmetrical=" + !word.startsWith("non")
-                            : word)
+                .map(word ->
+                    word.matches("(non)?symmetrical")
+                        ? "symmetrical=" + !word.startsWith("non")
+                        : word)
                 .toList()));
   }
 
@@ -158,20 +157,18 @@ public final class ConstraintChanges {
     List<String> known = OPTIONS.getOrDefault(kind, List.of());
     Map<String, String> options = new LinkedHashMap<>();
     SettingWords.parseOptions(words)
-        .forEach(
-            (name, value) -> {
-              String key = KEYS_BY_CIB_NAME.getOrDefault(name, name);
-              if (!known.contains(key)) {
-                throw new InvalidWordsException(name, "one of " + String.join(", ", known));
-              }
-              if (kind == ConstraintKind.ORDER && key.equals("score")) {
-                boolean isOptional =
-                    Score.ZERO.equals(Score.parse(checkedScore(value), Score.ZERO));
-                SettingWords.put(options, "kind", isOptional ? "Optional" : "Mandatory");
-              } else {
-                SettingWords.put(options, key, key.equals("kind") ? capitalized(value) : value);
-              }
-            });
+        .forEach((name, value) -> {
+          String key = KEYS_BY_CIB_NAME.getOrDefault(name, name);
+          if (!known.contains(key)) {
+            throw new InvalidWordsException(name, "one of " + String.join(", ", known));
+          }
+          if (kind == ConstraintKind.ORDER && key.equals("score")) {
+            boolean isOptional = Score.ZERO.equals(Score.parse(checkedScore(value), Score.ZERO));
+            SettingWords.put(options, "kind", isOptional ? "Optional" : "Mandatory");
+          } else {
+            SettingWords.put(options, key, key.equals("kind") ? capitalized(value) : value);
+          }
+        });
     return YamlNodes.withTexts(constraint, options);
   }
 

@@ -151,13 +151,12 @@ public final class LocationChanges {
     settings.put("on", words.get(2));
     settings.put("score", ConstraintChanges.checkedScore(words.get(3)));
     SettingWords.parse(words.subList(4, words.size()))
-        .forEach(
-            (name, value) -> {
-              if (!name.equals("resource-discovery")) {
-                throw new InvalidWordsException(name, "`resource-discovery`");
-              }
-              settings.put("discovery", value);
-            });
+        .forEach((name, value) -> {
+          if (!name.equals("resource-discovery")) {
+            throw new InvalidWordsException(name, "`resource-discovery`");
+          }
+          settings.put("discovery", value);
+        });
     put(words.get(0), with(located.toYaml(), settings), findScores(located, words.get(2)).keySet());
     document.addSubject(located.name());
   }

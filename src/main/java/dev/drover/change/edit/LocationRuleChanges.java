@@ -153,23 +153,22 @@ public final class LocationRuleChanges {
     List<String> emptied = new ArrayList<>(constraints);
     locations
         .byName()
-        .forEach(
-            (name, constraint) -> {
-              if (removed.stream().anyMatch(place -> place.constraint().equals(name))) {
-                List<YamlNode> rules = YamlNodes.items(YamlNodes.get(constraint, "rules"));
-                List<YamlNode> kept =
-                    IntStream.range(0, rules.size())
-                        .filter(index -> !removed.contains(new RulePlace(name, index)))
-                        .mapToObj(rules::get)
-                        .toList();
-                if (kept.isEmpty()) {
-                  emptied.add(name);
-                } else {
-                  locations.replace(
-                      constraint, YamlNodes.with(constraint, "rules", YamlNodes.list(kept)));
-                }
-              }
-            });
+        .forEach((name, constraint) -> {
+          if (removed.stream().anyMatch(place -> place.constraint().equals(name))) {
+            List<YamlNode> rules = YamlNodes.items(YamlNodes.get(constraint, "rules"));
+            List<YamlNode> kept =
+                IntStream.range(0, rules.size())
+                    .filter(index -> !removed.contains(new RulePlace(name, index)))
+                    .mapToObj(rules::get)
+                    .toList();
+            if (kept.isEmpty()) {
+              emptied.add(name);
+            } else {
+              locations.replace(
+                  constraint, YamlNodes.with(constraint, "rules", YamlNodes.list(kept)));
+            }
+          }
+        });
     locations.removeConstraints(emptied);
   }
 
@@ -190,16 +189,15 @@ public final class LocationRuleChanges {
       }
     }
     PcsAliases.constraintNames(document)
-        .forEach(
-            (id, name) -> {
-              int count = counts.getOrDefault(name, 0);
-              if (count == 1) {
-                places.putIfAbsent(id, new RulePlace(name, 0));
-              }
-              for (int i = 0; i < count; i++) {
-                places.putIfAbsent(id + "-rule" + (i == 0 ? "" : "-" + i), new RulePlace(name, i));
-              }
-            });
+        .forEach((id, name) -> {
+          int count = counts.getOrDefault(name, 0);
+          if (count == 1) {
+            places.putIfAbsent(id, new RulePlace(name, 0));
+          }
+          for (int i = 0; i < count; i++) {
+            places.putIfAbsent(id + "-rule" + (i == 0 ? "" : "-" + i), new RulePlace(name, i));
+          }
+        });
     return places;
   }
 }

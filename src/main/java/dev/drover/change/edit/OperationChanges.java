@@ -129,14 +129,13 @@ final class OperationChanges {
   static Map<String, String> allSettings(YamlNode.Mapping item) {
     Map<String, String> settings = new LinkedHashMap<>();
     item.entries()
-        .forEach(
-            (key, entry) -> {
-              if (entry.value() instanceof YamlNode.Mapping inner) {
-                settings.putAll(allSettings(inner));
-              } else if (entry.value() instanceof YamlNode.Scalar text && !key.equals(NAME)) {
-                settings.put(key, text.value());
-              }
-            });
+        .forEach((key, entry) -> {
+          if (entry.value() instanceof YamlNode.Mapping inner) {
+            settings.putAll(allSettings(inner));
+          } else if (entry.value() instanceof YamlNode.Scalar text && !key.equals(NAME)) {
+            settings.put(key, text.value());
+          }
+        });
     return settings;
   }
 
@@ -192,14 +191,13 @@ final class OperationChanges {
     settings.putIfAbsent(INTERVAL, "0");
     return hasName(item, operation)
         && operation.settings().entrySet().stream()
-            .allMatch(
-                given -> {
-                  String value = settings.getOrDefault(given.getKey(), "");
-                  return value.equals(given.getValue())
-                      || (DurationParser.parseTyped(value).isPresent()
-                          && DurationParser.parseTyped(value)
-                              .equals(DurationParser.parseTyped(given.getValue())));
-                });
+            .allMatch(given -> {
+              String value = settings.getOrDefault(given.getKey(), "");
+              return value.equals(given.getValue())
+                  || (DurationParser.parseTyped(value).isPresent()
+                      && DurationParser.parseTyped(value)
+                          .equals(DurationParser.parseTyped(given.getValue())));
+            });
   }
 
   /** Sets whether all monitors are enabled. */

@@ -36,24 +36,22 @@ public final class SettingWords {
   public static Map<String, String> parseOptions(List<String> words, OptionScope... scopes) {
     Map<String, String> settings = new LinkedHashMap<>();
     parse(words)
-        .forEach(
-            (name, value) ->
-                put(
-                    settings,
-                    OptionCatalogue.currentName(name, scopes),
-                    name.endsWith("role") ? role(value) : value));
+        .forEach((name, value) ->
+            put(
+                settings,
+                OptionCatalogue.currentName(name, scopes),
+                name.endsWith("role") ? role(value) : value));
     return settings;
   }
 
   /** Like {@link #parse}, for capacities. */
   public static Map<String, String> parseUtilization(List<String> words) {
     Map<String, String> settings = parse(words);
-    settings.forEach(
-        (name, value) -> {
-          if (!value.matches("(-?\\d+)?")) {
-            throw new InvalidWordsException(name + "=" + value, "an integer as its value");
-          }
-        });
+    settings.forEach((name, value) -> {
+      if (!value.matches("(-?\\d+)?")) {
+        throw new InvalidWordsException(name + "=" + value, "an integer as its value");
+      }
+    });
     return settings;
   }
 

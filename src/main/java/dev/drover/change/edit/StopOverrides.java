@@ -56,22 +56,21 @@ public final class StopOverrides {
   Map<String, String> separate(
       Kind kind, String target, Map<String, String> changes, Configuration stored) {
     Map<String, String> ofText = new LinkedHashMap<>(changes);
-    changes.forEach(
-        (name, value) -> {
-          var change = new ConfigurationOverride(kind, target, name, value);
-          if (StopOption.isStop(change)) {
-            request(change);
-            boolean isOutweighed =
-                stored
-                    .findResource(target)
-                    .map(ResourceConfig::meta)
-                    .filter(sets -> StopOption.weakens(change, sets))
-                    .isPresent();
-            if (areLeftOutOfText && !isOutweighed) {
-              ofText.remove(name);
-            }
-          }
-        });
+    changes.forEach((name, value) -> {
+      var change = new ConfigurationOverride(kind, target, name, value);
+      if (StopOption.isStop(change)) {
+        request(change);
+        boolean isOutweighed =
+            stored
+                .findResource(target)
+                .map(ResourceConfig::meta)
+                .filter(sets -> StopOption.weakens(change, sets))
+                .isPresent();
+        if (areLeftOutOfText && !isOutweighed) {
+          ofText.remove(name);
+        }
+      }
+    });
     return ofText;
   }
 

@@ -129,22 +129,21 @@ final class AgentDescriptionReport {
 
   /** Returns one JSON object. */
   static String json(NamedMetadata agent) {
-    return JsonObjectWriter.toJsonWithInlineLists(
-        json -> {
-          json.writeText("agent", agent.agent().toString());
-          json.writeText("summary", agent.metadata().summary());
-          json.writeText("description", agent.metadata().description());
-          json.writeList(
-              "parameters",
-              parameters(agent),
-              parameter -> {
-                json.writeText("name", parameter.name());
-                json.writeBoolean("required", parameter.mustBeSet());
-                json.writeText("type", parameter.type());
-                json.writeText("default", parameter.defaultValue());
-                json.writeTextList("values", parameter.values());
-                json.writeText("description", parameter.description());
-              });
-        });
+    return JsonObjectWriter.toJsonWithInlineLists(json -> {
+      json.writeText("agent", agent.agent().toString());
+      json.writeText("summary", agent.metadata().summary());
+      json.writeText("description", agent.metadata().description());
+      json.writeList(
+          "parameters",
+          parameters(agent),
+          parameter -> {
+            json.writeText("name", parameter.name());
+            json.writeBoolean("required", parameter.mustBeSet());
+            json.writeText("type", parameter.type());
+            json.writeText("default", parameter.defaultValue());
+            json.writeTextList("values", parameter.values());
+            json.writeText("description", parameter.description());
+          });
+    });
   }
 }

@@ -52,11 +52,10 @@ public final class ResourceAgentCommands {
       Map<String, List<String>> agents = source.findAgents();
       return agents.entrySet().stream()
           .filter(agent -> agent.getKey().startsWith(prefix))
-          .map(
-              agent ->
-                  agent.getValue().isEmpty()
-                      ? agent.getKey()
-                      : agent.getKey() + " (only on " + String.join(", ", agent.getValue()) + ")")
+          .map(agent ->
+              agent.getValue().isEmpty()
+                  ? agent.getKey()
+                  : agent.getKey() + " (only on " + String.join(", ", agent.getValue()) + ")")
           .toList();
     }
 

@@ -123,12 +123,11 @@ public final class ResourceDebugCommand implements Callable<Integer> {
         primitives.stream()
             .filter(config -> config.id().equals(resource))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    UsageException.unknownWord(
-                        resource,
-                        "a primitive of " + file,
-                        primitives.stream().map(ResourceConfig::id).toList()));
+            .orElseThrow(() ->
+                UsageException.unknownWord(
+                    resource,
+                    "a primitive of " + file,
+                    primitives.stream().map(ResourceConfig::id).toList()));
     ConditionContext context =
         ConditionContext.atTime(Instant.now())
             .onNode(nodeAttributes(cluster))
@@ -153,10 +152,9 @@ public final class ResourceDebugCommand implements Callable<Integer> {
         nodes.stream()
             .filter(config -> config.name().equals(name))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    UsageException.unknownWord(
-                        name, "a node of " + file, nodes.stream().map(NodeConfig::name).toList()));
+            .orElseThrow(() ->
+                UsageException.unknownWord(
+                    name, "a node of " + file, nodes.stream().map(NodeConfig::name).toList()));
     Instant now = Instant.now();
     String clusterName =
         SettingResolver.resolve(cluster.configuration().options(), ConditionContext.atTime(now))

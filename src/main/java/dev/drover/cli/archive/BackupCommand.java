@@ -88,10 +88,8 @@ public final class BackupCommand implements Callable<Integer> {
       paths =
           found
               .filter(Files::isRegularFile)
-              .filter(
-                  path ->
-                      path.toString()
-                          .matches(".*(/site\\.yaml|/site\\.nodes\\.json|\\.pem|\\.key)"))
+              .filter(path ->
+                  path.toString().matches(".*(/site\\.yaml|/site\\.nodes\\.json|\\.pem|\\.key)"))
               .toList();
     }
     Map<String, String> texts = new TreeMap<>();

@@ -120,13 +120,13 @@ final class ReportContent {
   private String versions() {
     String version = ReportContent.class.getPackage().getImplementationVersion();
     return """
-        time: %s
-        cluster: %s
-        drover: %s
-        java: %s
-        system: %s %s %s
-        processors: %d
-        """
+    time: %s
+    cluster: %s
+    drover: %s
+    java: %s
+    system: %s %s %s
+    processors: %d
+    """
         .formatted(
             now,
             operatorSite.cluster(),

@@ -43,9 +43,8 @@ public final class HistoryReport {
     List<String> lines = new ArrayList<>();
     summary
         .changes()
-        .forEach(
-            change ->
-                lines.add(change.text() + (change.reason() == null ? "" : ": " + change.reason())));
+        .forEach(change ->
+            lines.add(change.text() + (change.reason() == null ? "" : ": " + change.reason())));
     if (summary.changeCount() > lines.size()) {
       lines.add("and %d more".formatted(summary.changeCount() - lines.size()));
     }

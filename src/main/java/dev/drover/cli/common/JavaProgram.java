@@ -19,10 +19,9 @@ public final class JavaProgram {
     return Stream.of(own, System.getProperty("drover.java", own))
         .filter(program -> Files.isExecutable(Path.of(program)))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "`%s` was removed while Drover was running, perhaps by an update of Java%nhint: run `systemctl restart drover` on each member; resources keep running"
-                        .formatted(own)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "`%s` was removed while Drover was running, perhaps by an update of Java%nhint: run `systemctl restart drover` on each member; resources keep running"
+                    .formatted(own)));
   }
 }

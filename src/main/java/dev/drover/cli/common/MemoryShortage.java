@@ -19,13 +19,12 @@ public final class MemoryShortage {
 
   /** Warns once of a very large input. From then on, the process exits if its heap stays full. */
   public static void watchLargeInputs(PrintWriter err) {
-    ConfigurationSize.whenUnusual(
-        primitives -> {
-          if (!HAS_LARGE_INPUT.getAndSet(true)) {
-            Diagnostics.warning(err, describeSize(primitives));
-            FullHeapDetector.start(() -> exit(err));
-          }
-        });
+    ConfigurationSize.whenUnusual(primitives -> {
+      if (!HAS_LARGE_INPUT.getAndSet(true)) {
+        Diagnostics.warning(err, describeSize(primitives));
+        FullHeapDetector.start(() -> exit(err));
+      }
+    });
   }
 
   private static String describeSize(long primitives) {

@@ -89,10 +89,9 @@ public final class SchedulerLoader {
     boolean simulates = args.length > 0 && Set.of("simulate", "test").contains(args[0]);
     boolean usesOtherRules =
         Stream.of(args)
-            .anyMatch(
-                arg ->
-                    arg.startsWith("--rules")
-                        || Set.of("--coverage", "--watch", "--steps").contains(arg));
+            .anyMatch(arg ->
+                arg.startsWith("--rules")
+                    || Set.of("--coverage", "--watch", "--steps").contains(arg));
     if (simulates && !usesOtherRules) {
       BackgroundRules.preloadBuiltIn();
     }

@@ -14,10 +14,9 @@ public final class StartTime {
   public static Instant parse(String text, Instant now) {
     return TypedTime.parse(text, now)
         .map(TypedTime::start)
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "found `%s` after `--since`, expected a time such as `2h` or `2026-01-31T03:00`"
-                        .formatted(text)));
+        .orElseThrow(() ->
+            new UsageException(
+                "found `%s` after `--since`, expected a time such as `2h` or `2026-01-31T03:00`"
+                    .formatted(text)));
   }
 }

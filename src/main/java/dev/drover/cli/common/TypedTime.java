@@ -48,10 +48,9 @@ public record TypedTime(Instant start, Duration precision) {
     return (text.equalsIgnoreCase("now")
             ? Optional.of(new TypedTime(now, Duration.ZERO))
             : parseDayAndTime(text, now))
-        .or(
-            () ->
-                IsoDateParser.tryParse(text)
-                    .map(time -> new TypedTime(time.toInstant(), Duration.ofSeconds(1))))
+        .or(() ->
+            IsoDateParser.tryParse(text)
+                .map(time -> new TypedTime(time.toInstant(), Duration.ofSeconds(1))))
         .or(() -> parseAge(text).map(age -> new TypedTime(now.minus(age), Duration.ZERO)));
   }
 

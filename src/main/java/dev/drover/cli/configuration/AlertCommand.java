@@ -76,24 +76,23 @@ public final class AlertCommand extends CommandWithSubcommands {
                   "Environment variables as NAME=VALUE, optionally after `options`, then `meta` with options, `select` with kinds of events (nodes, fencing, resources, attributes), `attributes` with names of node attributes, and `recipients`.")
           @Nullable List<String> words)
       throws IOException, InputException {
-    return change.apply(
-        document -> {
-          AlertChanges changes = new AlertChanges(document);
-          if (name.startsWith("id=") || name.startsWith("path=")) {
-            changes.create(
-                sections(
-                    Stream.concat(
-                            Stream.of(name),
-                            Stream.concat(
-                                Stream.ofNullable(program),
-                                Stream.ofNullable(words).flatMap(List::stream)))
-                        .toList()));
-          } else if (program == null) {
-            throw new InvalidWordsException(name, "the path of a program after it");
-          } else {
-            changes.create(name, program, sections(words));
-          }
-        });
+    return change.apply(document -> {
+      AlertChanges changes = new AlertChanges(document);
+      if (name.startsWith("id=") || name.startsWith("path=")) {
+        changes.create(
+            sections(
+                Stream.concat(
+                        Stream.of(name),
+                        Stream.concat(
+                            Stream.ofNullable(program),
+                            Stream.ofNullable(words).flatMap(List::stream)))
+                    .toList()));
+      } else if (program == null) {
+        throw new InvalidWordsException(name, "the path of a program after it");
+      } else {
+        changes.create(name, program, sections(words));
+      }
+    });
   }
 
   private static WordSections sections(@Nullable List<String> words) {

@@ -104,9 +104,8 @@ public final class AttributeCommand extends CommandWithSubcommands {
       throws IOException, InputException {
     long dampeningMs =
         DurationParser.parseMillis(CompoundDuration.simplify(dampening))
-            .orElseThrow(
-                () ->
-                    new UsageException("found `" + dampening + "`, expected a time such as `5s`"));
+            .orElseThrow(() ->
+                new UsageException("found `" + dampening + "`, expected a time such as `5s`"));
     if (!isTransient && dampeningMs > 0) {
       throw new UsageException("`--dampening` requires `--transient`");
     }

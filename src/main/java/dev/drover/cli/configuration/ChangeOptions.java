@@ -104,13 +104,11 @@ public final class ChangeOptions {
    * @return the exit code
    */
   int apply(ConfigurationEdit edit) throws IOException, InputException {
-    return run(
-        change ->
-            change.run(
-                document -> {
-                  document.setForced(isForced);
-                  edit.apply(document);
-                }));
+    return run(change ->
+        change.run(document -> {
+          document.setForced(isForced);
+          edit.apply(document);
+        }));
   }
 
   /**

@@ -66,11 +66,10 @@ public final class CleanupCommands {
 
     @Override
     public Integer call() throws IOException, InputException {
-      return options.cleanUp(
-          (store, selection) ->
-              YamlNodes.items(store.read().toDocument().section("resources")).stream()
-                  .map(ResourceTree::name)
-                  .toList());
+      return options.cleanUp((store, selection) ->
+          YamlNodes.items(store.read().toDocument().section("resources")).stream()
+              .map(ResourceTree::name)
+              .toList());
     }
   }
 
@@ -103,10 +102,8 @@ public final class CleanupCommands {
   private static Optional<String> configuredResource(ClusterDocument document, String name) {
     String baseName = InstanceName.primitiveOf(name);
     return document.resourceNames().stream()
-        .filter(
-            each ->
-                baseName.equals(each)
-                    || (baseName.startsWith(each + "-") && isBundle(document, each)))
+        .filter(each ->
+            baseName.equals(each) || (baseName.startsWith(each + "-") && isBundle(document, each)))
         .max(Comparator.comparingInt(String::length));
   }
 

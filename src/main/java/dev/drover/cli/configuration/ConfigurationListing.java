@@ -81,15 +81,14 @@ public final class ConfigurationListing {
       sets.items().forEach(set -> lines.add("  " + YamlNodes.toLine(set)));
     } else if (settings instanceof YamlNode.Mapping map) {
       map.entries()
-          .forEach(
-              (name, entry) ->
-                  lines.add(
-                      "  %s: %s"
-                          .formatted(
-                              name,
-                              entry.value() instanceof YamlNode.Scalar text
-                                  ? text.value()
-                                  : YamlNodes.toLine(entry.value()))));
+          .forEach((name, entry) ->
+              lines.add(
+                  "  %s: %s"
+                      .formatted(
+                          name,
+                          entry.value() instanceof YamlNode.Scalar text
+                              ? text.value()
+                              : YamlNodes.toLine(entry.value()))));
     }
     return section(title, lines);
   }
@@ -119,14 +118,13 @@ public final class ConfigurationListing {
     lines.add(indentation + kind + ": " + ResourceTree.name(resource));
     ((YamlNode.Mapping) resource)
         .entries()
-        .forEach(
-            (key, entry) -> {
-              if (!List.of(kind, "members", "of").contains(key)) {
-                settings(key, entry.value())
-                    .lines()
-                    .forEach(line -> lines.add(indentation + "  " + line));
-              }
-            });
+        .forEach((key, entry) -> {
+          if (!List.of(kind, "members", "of").contains(key)) {
+            settings(key, entry.value())
+                .lines()
+                .forEach(line -> lines.add(indentation + "  " + line));
+          }
+        });
     ResourceTree.members(resource).forEach(member -> addDetails(member, indentation + "  ", lines));
   }
 
@@ -143,11 +141,10 @@ public final class ConfigurationListing {
                   .formatted(number, String.join(",", FencingLevelChanges.devicesOf(level))));
     }
     List<String> lines = new ArrayList<>();
-    linesByTarget.forEach(
-        (target, targetLines) -> {
-          lines.add("  Target: " + target);
-          lines.addAll(targetLines.values());
-        });
+    linesByTarget.forEach((target, targetLines) -> {
+      lines.add("  Target: " + target);
+      lines.addAll(targetLines.values());
+    });
     return section("Fencing Levels", lines);
   }
 
@@ -210,9 +207,8 @@ public final class ConfigurationListing {
   private static String settings(YamlNode.Mapping constraint, List<String> described) {
     return constraint.entries().entrySet().stream()
         .filter(entry -> !described.contains(entry.getKey()) && !entry.getKey().equals("id"))
-        .map(
-            entry ->
-                " (%s:%s)".formatted(entry.getKey(), YamlNodes.toLine(entry.getValue().value())))
+        .map(entry ->
+            " (%s:%s)".formatted(entry.getKey(), YamlNodes.toLine(entry.getValue().value())))
         .collect(Collectors.joining());
   }
 

@@ -110,24 +110,23 @@ public final class ConstraintCommand extends CommandWithSubcommands {
           @Nullable List<String> rest)
       throws IOException, InputException {
     List<String> words = Objects.requireNonNullElse(rest, List.of());
-    return change.apply(
-        document -> {
-          List<String> afterFirst = Stream.concat(Stream.of(verb), words.stream()).toList();
-          if (verb.equals("rule")) {
-            new LocationRuleChanges(document).addConstraint(resource, words);
-          } else if (List.of("prefers", "avoids").contains(verb)) {
-            if (words.isEmpty()) {
-              throw new InvalidWordsException(verb, "nodes after it");
-            }
-            new LocationChanges(document).setLocation(resource, verb.equals("prefers"), words);
-          } else if (resource.equals("add")) {
-            new LocationChanges(document).addLocation(afterFirst);
-          } else if (REMOVAL_VERBS.contains(resource)) {
-            new ConstraintChanges(document).delete(afterFirst);
-          } else {
-            throw new InvalidWordsException(verb, "`prefers`, `avoids` or `rule`");
-          }
-        });
+    return change.apply(document -> {
+      List<String> afterFirst = Stream.concat(Stream.of(verb), words.stream()).toList();
+      if (verb.equals("rule")) {
+        new LocationRuleChanges(document).addConstraint(resource, words);
+      } else if (List.of("prefers", "avoids").contains(verb)) {
+        if (words.isEmpty()) {
+          throw new InvalidWordsException(verb, "nodes after it");
+        }
+        new LocationChanges(document).setLocation(resource, verb.equals("prefers"), words);
+      } else if (resource.equals("add")) {
+        new LocationChanges(document).addLocation(afterFirst);
+      } else if (REMOVAL_VERBS.contains(resource)) {
+        new ConstraintChanges(document).delete(afterFirst);
+      } else {
+        throw new InvalidWordsException(verb, "`prefers`, `avoids` or `rule`");
+      }
+    });
   }
 
   @Command(
@@ -148,17 +147,16 @@ public final class ConstraintCommand extends CommandWithSubcommands {
                   "[ACTION] RESOURCE then [ACTION] RESOURCE with options such as kind=Optional; or `set` with resources, several times; or `remove` with resources.")
           List<String> words)
       throws IOException, InputException {
-    return change.apply(
-        document -> {
-          ConstraintChanges changes = new ConstraintChanges(document);
-          if (isRemoval(words)) {
-            changes.removeFromOrders(words.subList(1, words.size()));
-          } else if (words.get(0).equals("set")) {
-            changes.addSets("order-sets", YamlNodes.map(), sets(words));
-          } else {
-            changes.addOrder(words);
-          }
-        });
+    return change.apply(document -> {
+      ConstraintChanges changes = new ConstraintChanges(document);
+      if (isRemoval(words)) {
+        changes.removeFromOrders(words.subList(1, words.size()));
+      } else if (words.get(0).equals("set")) {
+        changes.addSets("order-sets", YamlNodes.map(), sets(words));
+      } else {
+        changes.addOrder(words);
+      }
+    });
   }
 
   private static boolean isRemoval(List<String> words) {
@@ -186,18 +184,16 @@ public final class ConstraintCommand extends CommandWithSubcommands {
                   "`add` [ROLE] RESOURCE with [ROLE] RESOURCE [SCORE] and options; or `set` with resources, several times; or `remove` RESOURCE RESOURCE.")
           List<String> words)
       throws IOException, InputException {
-    return change.apply(
-        document -> {
-          ConstraintChanges changes = new ConstraintChanges(document);
-          if (isRemoval(words)) {
-            changes.removeColocation(words.subList(1, words.size()));
-          } else if (words.get(0).equals("set")) {
-            changes.addSets(
-                "colocate-sets", YamlNodes.texts(Map.of("score", "INFINITY")), sets(words));
-          } else {
-            changes.addColocation(words.subList(words.get(0).equals("add") ? 1 : 0, words.size()));
-          }
-        });
+    return change.apply(document -> {
+      ConstraintChanges changes = new ConstraintChanges(document);
+      if (isRemoval(words)) {
+        changes.removeColocation(words.subList(1, words.size()));
+      } else if (words.get(0).equals("set")) {
+        changes.addSets("colocate-sets", YamlNodes.texts(Map.of("score", "INFINITY")), sets(words));
+      } else {
+        changes.addColocation(words.subList(words.get(0).equals("add") ? 1 : 0, words.size()));
+      }
+    });
   }
 
   @Command(
@@ -216,17 +212,16 @@ public final class ConstraintCommand extends CommandWithSubcommands {
                   "`add` TICKET [ROLE] RESOURCE with options; or `set` with resources and `setoptions ticket=TICKET`; or `remove` TICKET RESOURCE.")
           List<String> words)
       throws IOException, InputException {
-    return change.apply(
-        document -> {
-          ConstraintChanges changes = new ConstraintChanges(document);
-          if (isRemoval(words)) {
-            changes.removeTicket(words.subList(1, words.size()));
-          } else if (words.get(0).equals("set")) {
-            changes.addSets("sets", YamlNodes.map(), sets(words));
-          } else {
-            changes.addTicket(words.subList(words.get(0).equals("add") ? 1 : 0, words.size()));
-          }
-        });
+    return change.apply(document -> {
+      ConstraintChanges changes = new ConstraintChanges(document);
+      if (isRemoval(words)) {
+        changes.removeTicket(words.subList(1, words.size()));
+      } else if (words.get(0).equals("set")) {
+        changes.addSets("sets", YamlNodes.map(), sets(words));
+      } else {
+        changes.addTicket(words.subList(words.get(0).equals("add") ? 1 : 0, words.size()));
+      }
+    });
   }
 
   @Command(

@@ -53,11 +53,10 @@ enum DefaultsChange {
           List.of(SECTION),
           document -> ConfigurationListing.settingSets(title, settings(document), sets(document)));
     }
-    return change.apply(
-        document -> {
-          Map<String, String> options = document.parseOptions(settings, scope);
-          replace(document, SettingChanges.apply(settings(document), options));
-        });
+    return change.apply(document -> {
+      Map<String, String> options = document.parseOptions(settings, scope);
+      replace(document, SettingChanges.apply(settings(document), options));
+    });
   }
 
   private @Nullable YamlNode settings(ClusterDocument document) {

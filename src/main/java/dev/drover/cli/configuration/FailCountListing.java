@@ -79,9 +79,8 @@ final class FailCountListing {
           .append("  %s: %s%n".formatted(entry.node(), entry.count()));
     }
     StringBuilder text = new StringBuilder();
-    lines.forEach(
-        (resource, counts) ->
-            text.append("Failcounts for resource '%s'%n".formatted(resource)).append(counts));
+    lines.forEach((resource, counts) ->
+        text.append("Failcounts for resource '%s'%n".formatted(resource)).append(counts));
     return text.toString();
   }
 

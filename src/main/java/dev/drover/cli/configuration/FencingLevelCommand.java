@@ -117,30 +117,29 @@ public final class FencingLevelCommand extends CommandWithSubcommands {
       ChangeOptions change, @Nullable String level, @Nullable List<String> words)
       throws IOException, InputException {
     WordSections sections = new WordSections(words, TARGET, DEVICES);
-    return change.apply(
-        document -> {
-          if (sections.has(TARGET) && sections.after(TARGET).size() != 1) {
-            throw new InvalidWordsException(
-                String.join(" ", sections.after(TARGET)), "one target after `target`");
-          }
-          if (sections.has(DEVICES) && sections.after(DEVICES).isEmpty()) {
-            throw new InvalidWordsException(DEVICES, "the devices of a level after `stonith`");
-          }
-          FencingLevelChanges changes = new FencingLevelChanges(document);
-          if (level == null && YamlNodes.items(document.section(SECTION)).isEmpty()) {
-            return;
-          }
-          // Without keywords, pcs takes a target and devices in this order.
-          List<String> others = sections.first();
-          boolean beginsWithTarget =
-              !others.isEmpty() && !sections.has(TARGET) && changes.isTarget(others.get(0));
-          List<String> devices = others.subList(beginsWithTarget ? 1 : 0, others.size());
-          String target = beginsWithTarget ? others.get(0) : null;
-          changes.remove(
-              level,
-              sections.has(TARGET) ? sections.after(TARGET).get(0) : target,
-              split(Stream.concat(devices.stream(), sections.after(DEVICES).stream()).toList()));
-        });
+    return change.apply(document -> {
+      if (sections.has(TARGET) && sections.after(TARGET).size() != 1) {
+        throw new InvalidWordsException(
+            String.join(" ", sections.after(TARGET)), "one target after `target`");
+      }
+      if (sections.has(DEVICES) && sections.after(DEVICES).isEmpty()) {
+        throw new InvalidWordsException(DEVICES, "the devices of a level after `stonith`");
+      }
+      FencingLevelChanges changes = new FencingLevelChanges(document);
+      if (level == null && YamlNodes.items(document.section(SECTION)).isEmpty()) {
+        return;
+      }
+      // Without keywords, pcs takes a target and devices in this order.
+      List<String> others = sections.first();
+      boolean beginsWithTarget =
+          !others.isEmpty() && !sections.has(TARGET) && changes.isTarget(others.get(0));
+      List<String> devices = others.subList(beginsWithTarget ? 1 : 0, others.size());
+      String target = beginsWithTarget ? others.get(0) : null;
+      changes.remove(
+          level,
+          sections.has(TARGET) ? sections.after(TARGET).get(0) : target,
+          split(Stream.concat(devices.stream(), sections.after(DEVICES).stream()).toList()));
+    });
   }
 
   @Command(

@@ -50,11 +50,10 @@ public final class GroupCommand extends CommandWithSubcommands {
               description = "The names of the resources.")
           List<String> names)
       throws IOException, InputException {
-    return change.apply(
-        document -> {
-          ResourceChanges changes = new ResourceChanges(document);
-          changes.addToGroup(group, changes.primitives(names), place.neighbour(), place.isAfter());
-        });
+    return change.apply(document -> {
+      ResourceChanges changes = new ResourceChanges(document);
+      changes.addToGroup(group, changes.primitives(names), place.neighbour(), place.isAfter());
+    });
   }
 
   @Command(

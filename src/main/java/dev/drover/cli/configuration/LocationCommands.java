@@ -63,11 +63,10 @@ public final class LocationCommands {
           ? null
           : DurationParser.parseTyped(text)
               .filter(duration -> duration.compareTo(MIN) >= 0 && duration.compareTo(MAX) <= 0)
-              .orElseThrow(
-                  () ->
-                      new UsageException(
-                          "found `%s`, expected a duration from one second to one year, such as `2h` or `PT2H`"
-                              .formatted(text)));
+              .orElseThrow(() ->
+                  new UsageException(
+                      "found `%s`, expected a duration from one second to one year, such as `2h` or `PT2H`"
+                          .formatted(text)));
     }
   }
 

@@ -87,13 +87,12 @@ public abstract class NodeConfigurationCommands extends CommandWithSubcommands {
       if (changed == null || words == null) {
         return change.print(List.of("nodes"), document -> list(new NodeChanges(document), key));
       }
-      return change.apply(
-          document -> {
-            if (name != null) {
-              throw new InvalidWordsException("--name", "it only without values to set");
-            }
-            edit.apply(new NodeChanges(document), changed, words);
-          });
+      return change.apply(document -> {
+        if (name != null) {
+          throw new InvalidWordsException("--name", "it only without values to set");
+        }
+        edit.apply(new NodeChanges(document), changed, words);
+      });
     }
 
     private String list(NodeChanges nodes, String key) throws InputException {

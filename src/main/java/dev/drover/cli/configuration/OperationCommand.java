@@ -68,13 +68,12 @@ public final class OperationCommand extends CommandWithSubcommands {
                   "The name of the operation, and settings such as `interval=TIME` or `role=ROLE`. Without it, RESOURCE is the id of an operation.")
           @Nullable List<String> words)
       throws IOException, InputException {
-    return change.apply(
-        document -> {
-          if (words == null) {
-            new ResourceChanges(document).removeOperation(resource.get());
-          } else {
-            new ResourceChanges(document).removeOperation(resource.get(), words);
-          }
-        });
+    return change.apply(document -> {
+      if (words == null) {
+        new ResourceChanges(document).removeOperation(resource.get());
+      } else {
+        new ResourceChanges(document).removeOperation(resource.get(), words);
+      }
+    });
   }
 }

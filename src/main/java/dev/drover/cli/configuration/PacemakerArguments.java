@@ -129,13 +129,12 @@ public final class PacemakerArguments {
   }
 
   private static void replaceSynonyms(List<String> words) {
-    SYNONYMS.forEach(
-        (synonym, command) -> {
-          if (beginsWith(words, synonym)) {
-            words.subList(0, synonym.split(" ").length).clear();
-            words.addAll(0, List.of(command.split(" ")));
-          }
-        });
+    SYNONYMS.forEach((synonym, command) -> {
+      if (beginsWith(words, synonym)) {
+        words.subList(0, synonym.split(" ").length).clear();
+        words.addAll(0, List.of(command.split(" ")));
+      }
+    });
     if (beginsWith(words, "resource create")) {
       words.replaceAll(word -> word.matches("--(clone|master)") ? word.substring(2) : word);
       if (words.remove("--future")) {

@@ -88,12 +88,11 @@ public final class PropertyCommand extends CommandWithSubcommands {
           List<String> words)
       throws IOException, InputException {
     int exitCode =
-        change.apply(
-            document ->
-                set(
-                    document,
-                    document.parseOptions(
-                        words, PropertyCommand::findReplacement, OptionScope.CLUSTER)));
+        change.apply(document ->
+            set(
+                document,
+                document.parseOptions(
+                    words, PropertyCommand::findReplacement, OptionScope.CLUSTER)));
     if (exitCode == ExitCode.OK.number()
         && words.stream().anyMatch(word -> word.matches(Configuration.NODE_TIMEOUT + "=.+"))) {
       change.printNote(
@@ -129,12 +128,11 @@ public final class PropertyCommand extends CommandWithSubcommands {
         throw new UsageException("found `" + name + "`, expected only the name of an option");
       }
     }
-    return change.apply(
-        document ->
-            set(
-                document,
-                document.parseOptions(
-                    names.stream().map(name -> name + "=").toList(), OptionScope.CLUSTER)));
+    return change.apply(document ->
+        set(
+            document,
+            document.parseOptions(
+                names.stream().map(name -> name + "=").toList(), OptionScope.CLUSTER)));
   }
 
   private static void set(ClusterDocument document, Map<String, String> changes) {

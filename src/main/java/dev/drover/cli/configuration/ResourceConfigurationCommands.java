@@ -98,20 +98,19 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
       throws IOException, InputException {
     String fullName = change.agents().findFullName(agent);
     AgentAdvice advice = change.agents().read(AgentId.parse(fullName));
-    return change.apply(
-        document -> {
-          if (!fullName.equals(agent)) {
-            document.addNote("`%s` is the agent `%s`".formatted(agent, fullName));
-          }
-          new NewResource(
-                  name.get(),
-                  fullName,
-                  NewResource.divide(words),
-                  hasNoDefaultOperations ? advice.onlyMonitors() : advice,
-                  isDisabled,
-                  group.place())
-              .apply(document);
-        });
+    return change.apply(document -> {
+      if (!fullName.equals(agent)) {
+        document.addNote("`%s` is the agent `%s`".formatted(agent, fullName));
+      }
+      new NewResource(
+              name.get(),
+              fullName,
+              NewResource.divide(words),
+              hasNoDefaultOperations ? advice.onlyMonitors() : advice,
+              isDisabled,
+              group.place())
+          .apply(document);
+    });
   }
 
   /** Changes a primitive. */

@@ -75,12 +75,11 @@ final class ResourceRestart {
     try {
       stop =
           new ConfigurationChange(store, mode, ForecastScope.UNDONE)
-              .run(
-                  document -> {
-                    isMarked = !store.shown().isFromOlderLeader();
-                    stop(document);
-                    InterruptionNotice.set(mode.isSimulation() ? null : describeInterruption());
-                  });
+              .run(document -> {
+                isMarked = !store.shown().isFromOlderLeader();
+                stop(document);
+                InterruptionNotice.set(mode.isSimulation() ? null : describeInterruption());
+              });
       isStopped =
           stop.exitCode() == CommandResponse.OK
               && !mode.isSimulation()

@@ -88,16 +88,15 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
       throws IOException, InputException {
     String fullName = agent.startsWith(PREFIX) ? agent : PREFIX + agent;
     AgentAdvice advice = change.agents().read(AgentId.parse(fullName));
-    return change.apply(
-        document ->
-            new NewResource(
-                    name,
-                    fullName,
-                    new WordSections(words, "op", "meta"),
-                    advice,
-                    isDisabled,
-                    group.place())
-                .apply(document));
+    return change.apply(document ->
+        new NewResource(
+                name,
+                fullName,
+                new WordSections(words, "op", "meta"),
+                advice,
+                isDisabled,
+                group.place())
+            .apply(document));
   }
 
   /** Changes a fencing device. */
@@ -117,11 +116,10 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
                   "Parameters as NAME=VALUE, then `op` NAME with settings, and `meta` with options.")
           List<String> words)
       throws IOException, InputException {
-    return change.apply(
-        document -> {
-          requireDevices(document, List.of(name));
-          new ResourceChanges(document).update(name, new WordSections(words, "op", "meta"));
-        });
+    return change.apply(document -> {
+      requireDevices(document, List.of(name));
+      new ResourceChanges(document).update(name, new WordSections(words, "op", "meta"));
+    });
   }
 
   /** Deletes fencing devices. */
@@ -143,9 +141,8 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
       footer = "  drover stonith enable fence-node1")
   public int enable(@Mixin ChangeOptions change, @Mixin DeviceNames names)
       throws IOException, InputException {
-    return change.enable(
-        document ->
-            new ResourceModeChanges(document).enable(requireDevices(document, names.get())));
+    return change.enable(document ->
+        new ResourceModeChanges(document).enable(requireDevices(document, names.get())));
   }
 
   /** Disables fencing devices. */
@@ -155,9 +152,8 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
       footer = "  drover stonith disable fence-node1")
   public int disable(@Mixin ChangeOptions change, @Mixin DeviceNames names)
       throws IOException, InputException {
-    return change.apply(
-        document ->
-            new ResourceModeChanges(document).disable(requireDevices(document, names.get())));
+    return change.apply(document ->
+        new ResourceModeChanges(document).disable(requireDevices(document, names.get())));
   }
 
   /** Returns names after checking that they are those of fencing devices. */

@@ -44,14 +44,13 @@ public final class TagCommand extends CommandWithSubcommands {
               description = "The names of the resources.")
           List<String> resources)
       throws IOException, InputException {
-    return change.apply(
-        document -> {
-          if (YamlNodes.get(tags(document), tag) != null) {
-            throw document.problem(
-                tag, "a new name", "use `drover tag update " + tag + " add …` to extend the tag");
-          }
-          setTag(document, tag, resources.stream().distinct().toList());
-        });
+    return change.apply(document -> {
+      if (YamlNodes.get(tags(document), tag) != null) {
+        throw document.problem(
+            tag, "a new name", "use `drover tag update " + tag + " add …` to extend the tag");
+      }
+      setTag(document, tag, resources.stream().distinct().toList());
+    });
   }
 
   @Command(
@@ -68,29 +67,28 @@ public final class TagCommand extends CommandWithSubcommands {
               description = "`add` or `remove` with names of resources, or both.")
           List<String> words)
       throws IOException, InputException {
-    return change.apply(
-        document -> {
-          WordSections sections = new WordSections(words, "add", "remove");
-          if (!sections.first().isEmpty()) {
-            throw new InvalidWordsException(sections.first().get(0), "`add` or `remove`");
-          }
-          List<String> resources = new ArrayList<>(resources(document, tag));
-          for (String resource : sections.after("remove")) {
-            if (!resources.remove(resource)) {
-              throw document.unknownName(resource, "a resource with this tag", resources);
-            }
-          }
-          sections.after("add").stream()
-              .filter(resource -> !resources.contains(resource))
-              .forEach(resources::add);
-          if (resources.isEmpty()) {
-            throw document.problem(
-                tag,
-                "a tag that keeps at least one resource",
-                "use `drover tag delete " + tag + "` to delete the tag");
-          }
-          setTag(document, tag, resources);
-        });
+    return change.apply(document -> {
+      WordSections sections = new WordSections(words, "add", "remove");
+      if (!sections.first().isEmpty()) {
+        throw new InvalidWordsException(sections.first().get(0), "`add` or `remove`");
+      }
+      List<String> resources = new ArrayList<>(resources(document, tag));
+      for (String resource : sections.after("remove")) {
+        if (!resources.remove(resource)) {
+          throw document.unknownName(resource, "a resource with this tag", resources);
+        }
+      }
+      sections.after("add").stream()
+          .filter(resource -> !resources.contains(resource))
+          .forEach(resources::add);
+      if (resources.isEmpty()) {
+        throw document.problem(
+            tag,
+            "a tag that keeps at least one resource",
+            "use `drover tag delete " + tag + "` to delete the tag");
+      }
+      setTag(document, tag, resources);
+    });
   }
 
   @Command(
@@ -103,14 +101,13 @@ public final class TagCommand extends CommandWithSubcommands {
       @Parameters(arity = "1..*", paramLabel = "TAG", description = "The names of the tags.")
           List<String> names)
       throws IOException, InputException {
-    return change.apply(
-        document -> {
-          for (String name : names) {
-            resources(document, name);
-            document.setSection(SECTION, YamlNodes.without(tags(document), name));
-          }
-          document.rename(name -> names.contains(name) ? null : name);
-        });
+    return change.apply(document -> {
+      for (String name : names) {
+        resources(document, name);
+        document.setSection(SECTION, YamlNodes.without(tags(document), name));
+      }
+      document.rename(name -> names.contains(name) ? null : name);
+    });
   }
 
   private static YamlNode.Mapping tags(ClusterDocument document) {

@@ -53,10 +53,9 @@ public final class TicketCommand extends CommandWithSubcommands {
     if (change.isForCluster()) {
       return change.setTicket(ticket, state);
     }
-    return change.apply(
-        document -> {
-          YamlNode.Mapping tickets = YamlNodes.asMap(document.section(SECTION));
-          document.setSection(SECTION, YamlNodes.with(tickets, ticket, YamlNodes.text(state)));
-        });
+    return change.apply(document -> {
+      YamlNode.Mapping tickets = YamlNodes.asMap(document.section(SECTION));
+      document.setSection(SECTION, YamlNodes.with(tickets, ticket, YamlNodes.text(state)));
+    });
   }
 }

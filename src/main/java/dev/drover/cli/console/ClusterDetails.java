@@ -49,10 +49,9 @@ final class ClusterDetails {
     ResourceTree.names(resource).forEach(name -> ids.addAll(document.constraintsNaming(name)));
     String constraints =
         ConfigurationListing.constraints(document, List.of(ConstraintKind.values()), ids::contains);
-    return Route.object(
-        json -> {
-          json.writeText("Parameters and options", ConfigurationListing.details(resource));
-          json.writeText("Constraints", ids.isEmpty() ? "" : constraints);
-        });
+    return Route.object(json -> {
+      json.writeText("Parameters and options", ConfigurationListing.details(resource));
+      json.writeText("Constraints", ids.isEmpty() ? "" : constraints);
+    });
   }
 }

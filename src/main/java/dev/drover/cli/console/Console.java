@@ -146,10 +146,9 @@ public final class Console implements AutoCloseable {
   private static OperatorRole readRole(SiteConfiguration site) throws IOException {
     try {
       return OperatorRole.of(PeerIdentity.of(TlsCredentials.read(site.tls()).certificate()).role())
-          .orElseThrow(
-              () ->
-                  new CertificateParsingException(
-                      "found the certificate of a node, expected that of an operator"));
+          .orElseThrow(() ->
+              new CertificateParsingException(
+                  "found the certificate of a node, expected that of an operator"));
     } catch (CertificateParsingException invalid) {
       throw new IOException(site.tls().certificate() + ": " + invalid.getMessage(), invalid);
     }
@@ -197,16 +196,15 @@ public final class Console implements AutoCloseable {
   private Response showStatus(Parameters parameters) {
     StatusWatcher.Status status = watcher.current();
     boolean isKnown = Long.toString(status.version()).equals(parameters.find("version"));
-    return Route.object(
-        json -> {
-          json.writeText("operator", operator);
-          json.writeText("role", role.toString());
-          json.writeBoolean("canOperate", role.includes(OPERATE));
-          json.writeNumber("version", status.version());
-          json.writeNumber("ageMs", watcher.ageOf(status).toMillis());
-          json.writeText("error", status.error());
-          json.writeText("status", isKnown ? null : status.json());
-        });
+    return Route.object(json -> {
+      json.writeText("operator", operator);
+      json.writeText("role", role.toString());
+      json.writeBoolean("canOperate", role.includes(OPERATE));
+      json.writeNumber("version", status.version());
+      json.writeNumber("ageMs", watcher.ageOf(status).toMillis());
+      json.writeText("error", status.error());
+      json.writeText("status", isKnown ? null : status.json());
+    });
   }
 
   private Response explain(Parameters parameters) throws IOException {
@@ -232,17 +230,16 @@ public final class Console implements AutoCloseable {
   }
 
   private Response toJson(Outcome outcome) {
-    return Route.object(
-        json -> {
-          if (outcome instanceof Preview preview) {
-            json.writeText("id", preview.id());
-            json.writeText("command", commands.describe(preview.operation()));
-            json.writeText("effect", preview.effect().text());
-            json.writeTextList("notes", preview.effect().notes());
-          } else if (outcome instanceof Applied applied) {
-            json.writeText("output", applied.output());
-          }
-        });
+    return Route.object(json -> {
+      if (outcome instanceof Preview preview) {
+        json.writeText("id", preview.id());
+        json.writeText("command", commands.describe(preview.operation()));
+        json.writeText("effect", preview.effect().text());
+        json.writeTextList("notes", preview.effect().notes());
+      } else if (outcome instanceof Applied applied) {
+        json.writeText("output", applied.output());
+      }
+    });
   }
 
   @Override

@@ -64,12 +64,11 @@ final class ConsoleSwitchovers {
     }
     SwitchoverProgress progress =
         report.progress().hasEnded() ? report.progress() : ask(report.id());
-    return Route.object(
-        json -> {
-          json.writeText("stage", progress.stage().name());
-          json.writeText("text", progress.text());
-          json.writeBoolean("hasEnded", progress.hasEnded());
-        });
+    return Route.object(json -> {
+      json.writeText("stage", progress.stage().name());
+      json.writeText("text", progress.text());
+      json.writeBoolean("hasEnded", progress.hasEnded());
+    });
   }
 
   private SwitchoverProgress ask(SwitchoverId id) throws IOException {

@@ -105,16 +105,14 @@ final class DecisionHistory implements AutoCloseable {
         entries.put(summary, new HistoryTimeline.Entry(summary.time(), title, decision, after));
       }
     }
-    return Route.object(
-        json -> {
-          json.writeTextList(
-              "decisions", entries.keySet().stream().map(RecordingSummary::id).toList());
-          json.writeText("olderBefore", page.size() < matching.size() ? page.get(0).id() : null);
-          json.writeTextList("warnings", warnings.stream().distinct().toList());
-          json.startObject("timeline");
-          HistoryTimeline.write(json, List.copyOf(entries.values()), isWanted);
-          json.endObject();
-        });
+    return Route.object(json -> {
+      json.writeTextList("decisions", entries.keySet().stream().map(RecordingSummary::id).toList());
+      json.writeText("olderBefore", page.size() < matching.size() ? page.get(0).id() : null);
+      json.writeTextList("warnings", warnings.stream().distinct().toList());
+      json.startObject("timeline");
+      HistoryTimeline.write(json, List.copyOf(entries.values()), isWanted);
+      json.endObject();
+    });
   }
 
   /** Explains a resource or node as a listed decision has seen it. */
@@ -124,10 +122,9 @@ final class DecisionHistory implements AutoCloseable {
         replay(find(parameters.require("decision")))
             .explanation()
             .explainWithProof(subject)
-            .orElseThrow(
-                () ->
-                    new RejectedRequestException(
-                        404, "the cluster did not know `" + subject + "` at this time"));
+            .orElseThrow(() ->
+                new RejectedRequestException(
+                    404, "the cluster did not know `" + subject + "` at this time"));
     return Route.json(
         SubjectExplanationReport.of(explanation, StatePositionFinder.NONE, ReportForm.JSON));
   }
@@ -143,11 +140,9 @@ final class DecisionHistory implements AutoCloseable {
     return listed.stream()
         .filter(each -> each.id().equals(id))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new RejectedRequestException(
-                    404,
-                    "no reachable member has the decision `" + id + "`\nhint: reload the page"));
+        .orElseThrow(() ->
+            new RejectedRequestException(
+                404, "no reachable member has the decision `" + id + "`\nhint: reload the page"));
   }
 
   private @Nullable Decision tryReplay(RecordingSummary summary, List<String> warnings) {

@@ -58,12 +58,11 @@ record Operation(Kind kind, String subject, @Nullable String target) {
         Stream.of(Kind.values())
             .filter(each -> each.name().equals(name))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new RejectedRequestException(
-                        400,
-                        "found the operation `%s`, expected one of %s"
-                            .formatted(name, List.of(Kind.values()))));
+            .orElseThrow(() ->
+                new RejectedRequestException(
+                    400,
+                    "found the operation `%s`, expected one of %s"
+                        .formatted(name, List.of(Kind.values()))));
     boolean hasTarget = kind == Kind.SWITCHOVER || kind == Kind.MOVE || kind == Kind.PROMOTE;
     return new Operation(
         kind, readName(parameters, "subject"), hasTarget ? readName(parameters, "target") : null);

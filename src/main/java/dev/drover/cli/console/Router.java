@@ -45,10 +45,9 @@ final class Router {
   private final OperatorRole role;
 
   Router(List<Route> routes, String token, OperatorRole role) {
-    routes.forEach(
-        route ->
-            this.routes.put(
-                route.path(), new LimitedRoute(route, new Semaphore(route.maxConcurrent()))));
+    routes.forEach(route ->
+        this.routes.put(
+            route.path(), new LimitedRoute(route, new Semaphore(route.maxConcurrent()))));
     this.token = token;
     this.role = role;
   }

@@ -124,40 +124,40 @@ final class DemoPrompt {
   static String welcome(DemoFolder folder) {
     return """
 
-        Two nodes run one validator: the group Peer on one node, the group Ctz on the other, never both on the same one.
-        Each node is a separate daemon, and its services are dummy processes. The node `witness` only votes.
-        Files and logs are in %1$s. To send commands from another terminal:
-          drover status --site %2$s
+    Two nodes run one validator: the group Peer on one node, the group Ctz on the other, never both on the same one.
+    Each node is a separate daemon, and its services are dummy processes. The node `witness` only votes.
+    Files and logs are in %1$s. To send commands from another terminal:
+      drover status --site %2$s
 
-        Try these commands in this order, and read the events with their reasons:
-          stop-service peerservice  kills a service: its monitor detects it, and the service restarts on the same node
-          kill pcmk1                kills all processes of a node: the cluster waits 5 s, as the daemon may restart, then
-                                    fences the node, and starts Peer on the other one
-          start pcmk1               starts the node again: Peer stays where it is, and Ctz starts on pcmk1
-          freeze pcmk2              suspends all processes of a node: they could continue at any time,
-                                    so the node is fenced before Peer starts elsewhere
-        `console` shows the cluster in a browser, `help` lists all commands, `quit` stops and removes the cluster.
-        """
+    Try these commands in this order, and read the events with their reasons:
+      stop-service peerservice  kills a service: its monitor detects it, and the service restarts on the same node
+      kill pcmk1                kills all processes of a node: the cluster waits 5 s, as the daemon may restart, then
+                                fences the node, and starts Peer on the other one
+      start pcmk1               starts the node again: Peer stays where it is, and Ctz starts on pcmk1
+      freeze pcmk2              suspends all processes of a node: they could continue at any time,
+                                so the node is fenced before Peer starts elsewhere
+    `console` shows the cluster in a browser, `help` lists all commands, `quit` stops and removes the cluster.
+    """
         .formatted(folder.root(), folder.siteFile("operator"));
   }
 
   /** Lists all commands. */
   static String help() {
     return """
-        status                 show the state of the cluster
-        events                 list all events with their reasons; new events are printed as they happen
-        why NAME               explain where a resource runs, or the state of a node
-        console                print the address of a web page that shows the cluster
-        kill NODE              power a node off: SIGKILL for all its processes
-        freeze NODE            freeze a node: SIGSTOP for all its processes, until fencing or `kill` kills them
-        start NODE             power a node on
-        stop-service SERVICE   kill the process of a service without the cluster's knowledge
-        standby NODE           move all resources away from a node; `unstandby NODE` reverses that
-        break-fencing          make the fencing device fail: resources of a lost node then start nowhere
-        fix-fencing            make the fencing device work again
-        config, constraint, node, property, resource, stonith, fence, policy …
-                               run a `drover` command, such as `resource move Peer pcmk2`
-        quit                   stop and remove the cluster
-        """;
+    status                 show the state of the cluster
+    events                 list all events with their reasons; new events are printed as they happen
+    why NAME               explain where a resource runs, or the state of a node
+    console                print the address of a web page that shows the cluster
+    kill NODE              power a node off: SIGKILL for all its processes
+    freeze NODE            freeze a node: SIGSTOP for all its processes, until fencing or `kill` kills them
+    start NODE             power a node on
+    stop-service SERVICE   kill the process of a service without the cluster's knowledge
+    standby NODE           move all resources away from a node; `unstandby NODE` reverses that
+    break-fencing          make the fencing device fail: resources of a lost node then start nowhere
+    fix-fencing            make the fencing device work again
+    config, constraint, node, property, resource, stonith, fence, policy …
+                           run a `drover` command, such as `resource move Peer pcmk2`
+    quit                   stop and remove the cluster
+    """;
   }
 }

@@ -109,9 +109,8 @@ final class BackCommand implements Callable<Integer> {
         .filter(node -> node.belongsToCluster() || node.remote())
         .flatMap(node -> node.history().stream())
         .flatMap(history -> history.operations().stream())
-        .anyMatch(
-            operation ->
-                operation.runningTask() != null && operation.runningTask() != Task.MONITOR);
+        .anyMatch(operation ->
+            operation.runningTask() != null && operation.runningTask() != Task.MONITOR);
   }
 
   /** A member that misses the change would act on its own when it loses quorum. */
@@ -161,19 +160,17 @@ final class BackCommand implements Callable<Integer> {
     }
     snapshot.overrides().stream()
         .filter(override -> override.kind() == ConfigurationOverride.Kind.LOCATION)
-        .forEach(
-            override ->
-                sender.warn(
-                    override.describe() + ": this becomes a location constraint without an end"));
+        .forEach(override ->
+            sender.warn(
+                override.describe() + ": this becomes a location constraint without an end"));
   }
 
   private static void warnOfSecretFiles(Configuration configuration, CommandSender sender) {
     ConfigurationSettings.list(configuration).stream()
         .filter(setting -> Secrets.isFileReference(setting.name(), setting.value()))
-        .map(
-            setting ->
-                "`%s` of %s is a `secret-file:` value, which Pacemaker takes literally%nhint: replace it with the secret in cib.xml before you give that file to Pacemaker"
-                    .formatted(setting.name(), setting.owner().name()))
+        .map(setting ->
+            "`%s` of %s is a `secret-file:` value, which Pacemaker takes literally%nhint: replace it with the secret in cib.xml before you give that file to Pacemaker"
+                .formatted(setting.name(), setting.owner().name()))
         .distinct()
         .forEach(sender::warn);
   }

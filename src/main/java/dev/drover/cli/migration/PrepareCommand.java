@@ -227,16 +227,14 @@ final class PrepareCommand implements Callable<Integer> {
                   .formatted(witness));
         }
       }
-      addresses.forEach(
-          (node, hosts) -> {
-            if (nodes.computeIfPresent(
-                    node, (key, old) -> new MigratedNodes.Node(old.role(), hosts))
-                == null) {
-              throw new IllegalArgumentException(
-                  "found `%s` in `--address`, expected one of %s"
-                      .formatted(node, String.join(", ", nodes.keySet())));
-            }
-          });
+      addresses.forEach((node, hosts) -> {
+        if (nodes.computeIfPresent(node, (key, old) -> new MigratedNodes.Node(old.role(), hosts))
+            == null) {
+          throw new IllegalArgumentException(
+              "found `%s` in `--address`, expected one of %s"
+                  .formatted(node, String.join(", ", nodes.keySet())));
+        }
+      });
       NewClusterNodes clusterNodes =
           new NewClusterNodes(name, SiteConfiguration.DEFAULT_REPLICATION_PORT);
       nodes.forEach((node, each) -> clusterNodes.add(node + "=" + each.hosts(), each.role()));

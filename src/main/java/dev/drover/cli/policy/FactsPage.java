@@ -36,7 +36,8 @@ final class FactsPage {
       In `%s`:
 
       ```
-      %s```""";
+      %s```\
+      """;
 
   private static final String LIST = "\n### %s\n\n%s";
   private static final int MIN_COMMON_USES = 3;

@@ -221,12 +221,11 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
     }
     // The files of a converted copy have other lines than the user knows.
     migrated.edits().stream()
-        .map(
-            edit ->
-                folder.resolve(edit.file())
-                    + (copy == null ? ":" + edit.line() : "")
-                    + ": "
-                    + edit.change())
+        .map(edit ->
+            folder.resolve(edit.file())
+                + (copy == null ? ":" + edit.line() : "")
+                + ": "
+                + edit.change())
         .distinct()
         .forEach(line -> out.println(PrintableText.of(line)));
     out.flush();

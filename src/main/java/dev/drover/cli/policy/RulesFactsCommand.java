@@ -75,11 +75,10 @@ public final class RulesFactsCommand implements Callable<Integer> {
             .collect(
                 Collectors.groupingBy(
                     fact -> fact.contract().knownFrom(), TreeMap::new, Collectors.toList()));
-    byStage.forEach(
-        (stage, known) -> {
-          out.println(stage);
-          known.forEach(fact -> out.printf("  %-28s %s%n", fact.name(), fact.meaning()));
-        });
+    byStage.forEach((stage, known) -> {
+      out.println(stage);
+      known.forEach(fact -> out.printf("  %-28s %s%n", fact.name(), fact.meaning()));
+    });
   }
 
   private static void explain(

@@ -193,11 +193,10 @@ public final class ClusterCommand extends CommandWithSubcommands {
       return DurationParser.parseTyped(nodeTimeout)
           .filter(
               time -> time.toSeconds() >= 1 && time.compareTo(SiteConfiguration.Timeouts.MAX) <= 0)
-          .orElseThrow(
-              () ->
-                  new IllegalArgumentException(
-                      "found `--node-timeout %s`, expected a time from 1s to 10min"
-                          .formatted(nodeTimeout)));
+          .orElseThrow(() ->
+              new IllegalArgumentException(
+                  "found `--node-timeout %s`, expected a time from 1s to 10min"
+                      .formatted(nodeTimeout)));
     }
 
     private void install(NewClusterNodes clusterNodes, ClusterFolder folder)

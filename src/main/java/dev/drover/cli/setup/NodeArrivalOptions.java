@@ -162,12 +162,11 @@ public final class NodeArrivalOptions {
         nodes
             .member(name)
             .map(member -> member.replicationAddress().port())
-            .orElseGet(
-                () ->
-                    nodes.members().stream()
-                        .mapToInt(member -> member.replicationAddress().port())
-                        .min()
-                        .orElseThrow());
+            .orElseGet(() ->
+                nodes.members().stream()
+                    .mapToInt(member -> member.replicationAddress().port())
+                    .min()
+                    .orElseThrow());
     try {
       NewClusterNodes parsed =
           new NewClusterNodes(cluster, Objects.requireNonNullElse(replicationPort, usualPort));

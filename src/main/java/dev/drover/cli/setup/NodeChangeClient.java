@@ -171,11 +171,10 @@ final class NodeChangeClient implements AutoCloseable {
     if (nodes.wasRemoved(node)) {
       configuredNodes()
           .remove(node)
-          .ifPresent(
-              problem ->
-                  sender.warn(
-                      "the configuration still names `%s`, which the cluster ignores: %s%nhint: fix that, and run `drover cluster node remove %1$s` to delete it under `nodes`"
-                          .formatted(node, problem)));
+          .ifPresent(problem ->
+              sender.warn(
+                  "the configuration still names `%s`, which the cluster ignores: %s%nhint: fix that, and run `drover cluster node remove %1$s` to delete it under `nodes`"
+                      .formatted(node, problem)));
     }
   }
 
@@ -197,11 +196,10 @@ final class NodeChangeClient implements AutoCloseable {
   void configure(String node) throws IOException {
     configuredNodes()
         .add(node)
-        .ifPresent(
-            problem ->
-                sender.warn(
-                    "the configuration does not name `%s` yet: %s%nhint: add it under `nodes`, so that constraints can name it"
-                        .formatted(node, problem)));
+        .ifPresent(problem ->
+            sender.warn(
+                "the configuration does not name `%s` yet: %s%nhint: add it under `nodes`, so that constraints can name it"
+                    .formatted(node, problem)));
   }
 
   private ConfiguredNodes configuredNodes() {

@@ -182,22 +182,20 @@ public final class ExploreCommand implements Callable<Integer>, Watchable {
       return null;
     }
     return DurationParser.parseTyped(maxDowntime)
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "found `%s`, expected --max-downtime to be a duration such as `10min`"
-                        .formatted(maxDowntime)));
+        .orElseThrow(() ->
+            new UsageException(
+                "found `%s`, expected --max-downtime to be a duration such as `10min`"
+                    .formatted(maxDowntime)));
   }
 
   private Explorer.Limits readLimits() {
     Duration time =
         DurationParser.parseTyped(timeLimit)
             .filter(limit -> !limit.isZero())
-            .orElseThrow(
-                () ->
-                    new UsageException(
-                        "found `%s`, expected --time-limit to be a duration such as `30s`"
-                            .formatted(timeLimit)));
+            .orElseThrow(() ->
+                new UsageException(
+                    "found `%s`, expected --time-limit to be a duration such as `30s`"
+                        .formatted(timeLimit)));
     return new Explorer.Limits(
         checkRange("--faults", faults, MAX_FAULTS),
         checkRange("--max-sequences", maxSequences, MAX_SEQUENCES),

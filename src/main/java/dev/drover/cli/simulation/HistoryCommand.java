@@ -53,9 +53,8 @@ public final class HistoryCommand implements Callable<Integer> {
       RecordingList list = recordings.listWithDeletions(since);
       List<RecordingSummary> selected =
           list.recordings().stream()
-              .filter(
-                  summary ->
-                      names.isEmpty() || names.stream().anyMatch(summary.subjects()::contains))
+              .filter(summary ->
+                  names.isEmpty() || names.stream().anyMatch(summary.subjects()::contains))
               .toList();
       PrintWriter out = spec.commandLine().getOut();
       if (output.isJson()) {
@@ -87,13 +86,12 @@ public final class HistoryCommand implements Callable<Integer> {
   private static void printFolded(List<RecordingSummary> decisions, PrintWriter out) {
     var counts = DecisionFolding.countRepetitions(decisions);
     DecisionFolding.foldRecurrences(counts);
-    counts.forEach(
-        (summary, series) -> {
-          out.print(HistoryReport.toText(summary));
-          if (series.count() > 1) {
-            out.println("  " + series.describe() + "; `--all` lists each");
-          }
-        });
+    counts.forEach((summary, series) -> {
+      out.print(HistoryReport.toText(summary));
+      if (series.count() > 1) {
+        out.println("  " + series.describe() + "; `--all` lists each");
+      }
+    });
   }
 
   private void suggestNames(RecordingList list) {

@@ -121,10 +121,9 @@ final class InjectionOptions {
     @Override
     public InjectedResult convert(String value) {
       return InjectedResult.parse(value)
-          .orElseThrow(
-              () ->
-                  new TypeConversionException(
-                      "found `" + value + "`, expected " + InjectedResult.SYNTAX));
+          .orElseThrow(() ->
+              new TypeConversionException(
+                  "found `" + value + "`, expected " + InjectedResult.SYNTAX));
     }
   }
 

@@ -119,10 +119,8 @@ abstract class InspectionCommand implements Callable<Integer>, Watchable {
         .review(
             DecisionTimeLimit.decideOffline(
                 () -> decisions.scheduler().inspect(reviewed.state(), reviewed.time())))
-        .forEach(
-            warning ->
-                Diagnostics.warning(
-                    spec.commandLine().getErr(), PrintableText.of(warning.toString())));
+        .forEach(warning ->
+            Diagnostics.warning(spec.commandLine().getErr(), PrintableText.of(warning.toString())));
     return ExitCode.OK.number();
   }
 
@@ -167,16 +165,15 @@ abstract class InspectionCommand implements Callable<Integer>, Watchable {
                     TreeMap::new,
                     Collectors.mapping(InspectedDecision::number, Collectors.toList())));
     StringBuilder text = new StringBuilder("\n" + introduceOccurrences() + ":\n");
-    byStep.forEach(
-        (step, numbers) ->
-            text.append(step == 0 ? "  " : "  --at %d ".formatted(step))
-                .append("--decision ")
-                .append(
-                    numbers.stream()
-                        .limit(MAX_LISTED_DECISIONS)
-                        .map(String::valueOf)
-                        .collect(Collectors.joining(", ")))
-                .append(numbers.size() > MAX_LISTED_DECISIONS ? ", …\n" : "\n"));
+    byStep.forEach((step, numbers) ->
+        text.append(step == 0 ? "  " : "  --at %d ".formatted(step))
+            .append("--decision ")
+            .append(
+                numbers.stream()
+                    .limit(MAX_LISTED_DECISIONS)
+                    .map(String::valueOf)
+                    .collect(Collectors.joining(", ")))
+            .append(numbers.size() > MAX_LISTED_DECISIONS ? ", …\n" : "\n"));
     return text.toString();
   }
 }

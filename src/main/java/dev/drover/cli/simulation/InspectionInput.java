@@ -174,12 +174,11 @@ final class InspectionInput {
 
   private static List<InspectedDecision> number(List<Moment> moments, int step, String title) {
     return IntStream.range(0, moments.size())
-        .mapToObj(
-            index -> {
-              Moment each = moments.get(index);
-              return new InspectedDecision(
-                  each.state, each.time, step, title, index + 1, moments.size(), each.members);
-            })
+        .mapToObj(index -> {
+          Moment each = moments.get(index);
+          return new InspectedDecision(
+              each.state, each.time, step, title, index + 1, moments.size(), each.members);
+        })
         .toList();
   }
 

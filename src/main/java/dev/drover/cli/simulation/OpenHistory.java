@@ -78,12 +78,11 @@ final class OpenHistory implements AutoCloseable {
           .filter(file -> Files.isDirectory(root) && RecordingFolder.isRecording(file))
           .findFirst()
           .map(file -> file.resolveSibling(""))
-          .orElseThrow(
-              () ->
-                  new InputException(
-                      given.toString(),
-                      new Prose("no recordings"),
-                      "a report of `drover cluster report`, or the data directory of a member"));
+          .orElseThrow(() ->
+              new InputException(
+                  given.toString(),
+                  new Prose("no recordings"),
+                  "a report of `drover cluster report`, or the data directory of a member"));
     } catch (UncheckedIOException unreadable) {
       throw unreadable.getCause();
     }

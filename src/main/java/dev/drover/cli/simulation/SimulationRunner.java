@@ -159,13 +159,12 @@ final class SimulationRunner {
   private static Result join(List<Result> results) {
     return new Result(
         results.stream()
-            .map(
-                result ->
-                    result.text()
-                        + result
-                            .stoppedResources()
-                            .get()
-                            .transform(text -> text.isEmpty() ? "" : "\n" + text))
+            .map(result ->
+                result.text()
+                    + result
+                        .stoppedResources()
+                        .get()
+                        .transform(text -> text.isEmpty() ? "" : "\n" + text))
             .collect(Collectors.joining("\n")),
         () -> "",
         results.stream().allMatch(Result::expectationsHold),

@@ -40,11 +40,10 @@ final class TestWatch {
 
   /** Runs until the process ends, the thread is interrupted, or nobody reads the output. */
   void run() {
-    loop.run(
-        changed -> {
-          forget(changed);
-          runTests();
-        });
+    loop.run(changed -> {
+      forget(changed);
+      runTests();
+    });
   }
 
   private void forget(Set<Path> changed) {

@@ -188,12 +188,11 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
           until.stream()
               .filter(summary -> summary.subjects().contains(subject))
               .reduce((earlier, later) -> later)
-              .map(
-                  summary ->
-                      summary.equals(selected)
-                          ? "\nThis decision:\n" + HistoryReport.toText(summary)
-                          : "\nThe last decision before it that changed %s, for `--at %s`:\n%s"
-                              .formatted(subject, summary.id(), HistoryReport.toText(summary)))
+              .map(summary ->
+                  summary.equals(selected)
+                      ? "\nThis decision:\n" + HistoryReport.toText(summary)
+                      : "\nThe last decision before it that changed %s, for `--at %s`:\n%s"
+                          .formatted(subject, summary.id(), HistoryReport.toText(summary)))
               .orElse("");
       explain(history.load(selected, rulesFolder), lastChange);
     }
@@ -204,14 +203,13 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
   private void explain(LoadedRecording loaded, String appendix) {
     RecordingSummary summary = loaded.recording().summary();
     SubjectExplanation explanation =
-        DecisionTimeLimit.decideOffline(
-            () ->
-                explanationOf(
-                    forOutput(
-                        observed
-                            .observe(loaded.scheduler())
-                            .decide(loaded.recording().state(), loaded.time()),
-                        List.of())));
+        DecisionTimeLimit.decideOffline(() ->
+            explanationOf(
+                forOutput(
+                    observed
+                        .observe(loaded.scheduler())
+                        .decide(loaded.recording().state(), loaded.time()),
+                    List.of())));
     if (output.isJson()) {
       print(
           JsonObjectWriter.toJsonWithInlineLists(
@@ -350,11 +348,10 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
     return decision
         .explanation()
         .explainWithProof(subject)
-        .orElseThrow(
-            () ->
-                new ParameterException(
-                    spec.commandLine(),
-                    SubjectExplanationReport.unknownSubject(subject, decision.assessment())));
+        .orElseThrow(() ->
+            new ParameterException(
+                spec.commandLine(),
+                SubjectExplanationReport.unknownSubject(subject, decision.assessment())));
   }
 
   private void print(Decision decision, StatePositionFinder positions) {

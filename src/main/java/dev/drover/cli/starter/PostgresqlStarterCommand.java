@@ -97,6 +97,7 @@ final class PostgresqlStarterCommand extends StarterCommand {
             """
             the fencing devices fail with their machines, so a power failure of the standby would stop all commits until you confirm that it is off
             hint: add `--witness NAME`, or a switched outlet as a second level with `--fence`
-            hint: or accept that with `--replication synchronous`; with `--replication asynchronous`, commits never wait, but a failover can lose some""");
+            hint: or accept that with `--replication synchronous`; with `--replication asynchronous`, commits never wait, but a failover can lose some\
+            """);
   }
 }

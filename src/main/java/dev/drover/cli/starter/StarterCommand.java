@@ -159,11 +159,10 @@ abstract class StarterCommand implements Callable<Integer> {
     if (!asksForPasswords) {
       machines
           .secretFiles()
-          .forEach(
-              file ->
-                  steps.add(
-                      "On every node, store a device's secret as one line that only root can read: "
-                          + quote(file)));
+          .forEach(file ->
+              steps.add(
+                  "On every node, store a device's secret as one line that only root can read: "
+                      + quote(file)));
     } else if (!machines.secretFiles().isEmpty()) {
       Path secrets = devices.secretsFolder();
       steps.add(

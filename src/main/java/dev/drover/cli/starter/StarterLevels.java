@@ -51,9 +51,8 @@ final class StarterLevels {
     if (devices.isEmpty() || (devices.size() == 1 && !hasWatchdog)) {
       return;
     }
-    levels.forEach(
-        (level, members) ->
-            addLevel(values, level, members.stream().map(StarterDevice::name).toList()));
+    levels.forEach((level, members) ->
+        addLevel(values, level, members.stream().map(StarterDevice::name).toList()));
     if (hasWatchdog) {
       addLevel(values, levels.lastKey() + 1, List.of(FencingLevel.WATCHDOG));
     }

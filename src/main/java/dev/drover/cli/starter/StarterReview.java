@@ -85,20 +85,18 @@ final class StarterReview {
   /** Returns a warning for each suppression. */
   List<String> describeSuppressions() {
     return hardwareFindings.entrySet().stream()
-        .map(
-            each ->
-                "%s%nhint: the cluster file suppresses this finding, because your hardware causes it; %s"
-                    .formatted(describe(each.getValue()), HARDWARE_REMEDIES.get(each.getKey())))
+        .map(each ->
+            "%s%nhint: the cluster file suppresses this finding, because your hardware causes it; %s"
+                .formatted(describe(each.getValue()), HARDWARE_REMEDIES.get(each.getKey())))
         .toList();
   }
 
   /** Returns a warning for each fence agent whose metadata this machine lacks. */
   List<String> describeUncheckedAgents() {
     return uncheckedAgents.stream()
-        .map(
-            agent ->
-                "the parameters of %s were not checked, because it is not installed here%nhint: run `drover cluster verify` with the file on a node"
-                    .formatted(agent))
+        .map(agent ->
+            "the parameters of %s were not checked, because it is not installed here%nhint: run `drover cluster verify` with the file on a node"
+                .formatted(agent))
         .toList();
   }
 

@@ -135,11 +135,10 @@ public final class ActivationLimits {
         .flatMap(resource -> resource.operations().stream())
         .filter(operation -> operation.name().equals(task.text()))
         .findFirst()
-        .ifPresent(
-            operation -> {
-              options.putAll(operation.attributes());
-              SettingResolver.addTo(options, operation.meta(), context);
-            });
+        .ifPresent(operation -> {
+          options.putAll(operation.attributes());
+          SettingResolver.addTo(options, operation.meta(), context);
+        });
     SettingResolver.addTo(options, configuration.operationDefaults(), context);
     // The stop of its container ends a service that has one.
     OnFail onFail = OnFail.parse(options.getOrDefault("on-fail", "")).orElse(null);

@@ -110,10 +110,9 @@ public final class ClaimRecorder {
     if (task == Task.MONITOR && entry.intervalMs() == 0) {
       // The probe of a renamed resource also settles the claim of its former name.
       node.claims(other -> !limits.isConfigured(other)).stream()
-          .filter(
-              other ->
-                  (!other.digest().isEmpty() && SafetyGate.isRenamed(other, claim, node))
-                      || (!other.evidence().isObserved() && areNewResourcesProbed(node, limits)))
+          .filter(other ->
+              (!other.digest().isEmpty() && SafetyGate.isRenamed(other, claim, node))
+                  || (!other.evidence().isObserved() && areNewResourcesProbed(node, limits)))
           .filter(other -> !node.historyNames().contains(other.resource()))
           .forEach(other -> node.releaseClaim(other.resource()));
     }
@@ -276,11 +275,10 @@ public final class ClaimRecorder {
             .max(
                 Comparator.comparing(OperationRecord::awaitsResult)
                     .thenComparingInt(OperationRecord::callId))
-            .filter(
-                record ->
-                    record.operation() == Task.PROMOTE
-                        || OcfExitCode.withoutDegraded(Task.MONITOR, record.exitCode())
-                            == OcfExitCode.PROMOTED)
+            .filter(record ->
+                record.operation() == Task.PROMOTE
+                    || OcfExitCode.withoutDegraded(Task.MONITOR, record.exitCode())
+                        == OcfExitCode.PROMOTED)
             .isPresent();
     boolean isRunning =
         latest.status() == OperationResult.DONE

@@ -159,9 +159,8 @@ public final class LostChanges {
   /** Whether the machine of a guest node is claimed, or may run on a node that is unaccounted. */
   public static boolean mayRunAnywhere(String machine, ClusterState state) {
     return state.status().nodes().stream()
-        .anyMatch(
-            node ->
-                node.findClaim(machine) != null || (node.session() == null && isUnaccounted(node)));
+        .anyMatch(node ->
+            node.findClaim(machine) != null || (node.session() == null && isUnaccounted(node)));
   }
 
   /** Whether an operator has ever accepted a loss of changes. */

@@ -58,9 +58,8 @@ public final class RestartableServices {
         && !node.isUnmanaged(claim.primitive())
         && node.findHistory(resource)
             .filter(ResourceHistory::mayBeActive)
-            .filter(
-                history ->
-                    history.operations().stream().noneMatch(any -> any.runningTask() == Task.STOP))
+            .filter(history ->
+                history.operations().stream().noneMatch(any -> any.runningTask() == Task.STOP))
             .isPresent();
   }
 

@@ -103,11 +103,10 @@ final class ChainTimesRecorder {
             all.getOrDefault(node, List.of()),
             new BlockSighting(blockTime, readings.now(), isFromFuture)));
     // A node that may still sign, but no longer reports, may have had the only current blocks.
-    all.replaceAll(
-        (name, blocks) ->
-            name.equals(node) || !record.presences().containsKey(name)
-                ? withoutExpired(name, blocks)
-                : blocks);
+    all.replaceAll((name, blocks) ->
+        name.equals(node) || !record.presences().containsKey(name)
+            ? withoutExpired(name, blocks)
+            : blocks);
     all.values().removeIf(List::isEmpty);
     return record.withTimes(times.withSightings(all));
   }
@@ -141,10 +140,8 @@ final class ChainTimesRecorder {
         state.status().findNode(node).stream()
             .anyMatch(each -> each.attributes().containsKey(signer.attribute()));
     return blocks.stream()
-        .filter(
-            block ->
-                block.seenAt() > readings.now() - RETENTION_MS
-                    || (isReported && block.equals(latest)))
+        .filter(block ->
+            block.seenAt() > readings.now() - RETENTION_MS || (isReported && block.equals(latest)))
         .toList();
   }
 
@@ -155,11 +152,10 @@ final class ChainTimesRecorder {
       return record;
     }
     Map<String, List<BlockSighting>> all = new TreeMap<>(times.sightings());
-    all.replaceAll(
-        (node, blocks) ->
-            state.status().findNode(node).filter(NodeState::belongsToCluster).isPresent()
-                ? blocks.stream().filter(block -> !block.isFromFuture()).toList()
-                : blocks);
+    all.replaceAll((node, blocks) ->
+        state.status().findNode(node).filter(NodeState::belongsToCluster).isPresent()
+            ? blocks.stream().filter(block -> !block.isFromFuture()).toList()
+            : blocks);
     all.values().removeIf(List::isEmpty);
     return record.withTimes(times.withSightings(all));
   }

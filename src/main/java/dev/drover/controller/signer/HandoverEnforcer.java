@@ -226,10 +226,9 @@ public final class HandoverEnforcer {
   /** Returns a call with what its node needs to check the key file before a follower starts. */
   private PlannedAgentCall withKeyFile(PlannedOperation operation, PlannedAgentCall call) {
     return signers.stream()
-        .filter(
-            signer ->
-                operation.entry().task() == Task.START
-                    && signer.startsAsFollower(primitiveOf(operation)))
+        .filter(signer ->
+            operation.entry().task() == Task.START
+                && signer.startsAsFollower(primitiveOf(operation)))
         .map(signer -> signer.key().toStartVariables())
         .filter(variables -> !variables.isEmpty())
         .findFirst()
@@ -332,10 +331,9 @@ public final class HandoverEnforcer {
     return waits.stream()
         .filter(wait -> wait.resource().equals(signer.resource()) && wait.endedAt() != null)
         .findFirst()
-        .map(
-            wait ->
-                new FollowerTrials(signer, current.state(), clocks.apply(now).now())
-                    .waitsOn(wait.node(), record))
+        .map(wait ->
+            new FollowerTrials(signer, current.state(), clocks.apply(now).now())
+                .waitsOn(wait.node(), record))
         .orElse(record);
   }
 

@@ -110,9 +110,8 @@ public final class LoadedKeyRecorder {
 
   private Optional<SignerConflict> findConflict(SignerConflict.Kind kind, String resource) {
     return SignerConflict.allIn(controller.state().status().memory()).stream()
-        .filter(
-            each ->
-                each.kind() == kind && each.resource().equals(resource) && each.node().equals(node))
+        .filter(each ->
+            each.kind() == kind && each.resource().equals(resource) && each.node().equals(node))
         .findFirst();
   }
 

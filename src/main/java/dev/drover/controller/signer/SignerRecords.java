@@ -101,10 +101,8 @@ public final class SignerRecords {
     return state
         .status()
         .findNode(name)
-        .filter(
-            node ->
-                node.belongsToCluster()
-                    || (node.wentOffline() && !node.hasLeftWithRunningResources()))
+        .filter(node ->
+            node.belongsToCluster() || (node.wentOffline() && !node.hasLeftWithRunningResources()))
         .isPresent();
   }
 
@@ -271,9 +269,8 @@ public final class SignerRecords {
       SignerConfig signer, String name, @Nullable Presence earlier, ClusterState state) {
     List<Claim> claims =
         state.status().findNode(name).stream()
-            .flatMap(
-                node ->
-                    Stream.concat(signingClaims(signer, node), formerClaims(signer, node, state)))
+            .flatMap(node ->
+                Stream.concat(signingClaims(signer, node), formerClaims(signer, node, state)))
             .toList();
     if (claims.stream().anyMatch(claim -> claim.isPromoted() || claim.evidence().isObserved())
         || state
@@ -311,11 +308,8 @@ public final class SignerRecords {
 
   private static Stream<Claim> signingClaims(SignerConfig signer, NodeState node) {
     return node.claims(signer.resource()::equals).stream()
-        .filter(
-            claim ->
-                signer.role() != Role.PROMOTED
-                    || claim.isPromoted()
-                    || claim.evidence().isManual());
+        .filter(claim ->
+            signer.role() != Role.PROMOTED || claim.isPromoted() || claim.evidence().isManual());
   }
 
   /** Returns the claims of removed resources, if the signer may be their new name. */
@@ -358,16 +352,15 @@ public final class SignerRecords {
 
   /** Lets a signer begin on the node on which it waits, unless it may still sign on another one. */
   public static void skipWait(StatusDraft status, HandoverWait wait) {
-    status.updateMemory(
-        memory -> {
-          Map<String, SignerRecord> records = new TreeMap<>(memory.signerRecords());
-          records.computeIfPresent(
-              wait.resource(),
-              (name, record) ->
-                  record.holdersBesides(wait.node()).isEmpty()
-                      ? record.withSkippedOn(wait.node())
-                      : record);
-          return memory.withSigners(records);
-        });
+    status.updateMemory(memory -> {
+      Map<String, SignerRecord> records = new TreeMap<>(memory.signerRecords());
+      records.computeIfPresent(
+          wait.resource(),
+          (name, record) ->
+              record.holdersBesides(wait.node()).isEmpty()
+                  ? record.withSkippedOn(wait.node())
+                  : record);
+      return memory.withSigners(records);
+    });
   }
 }

@@ -65,21 +65,19 @@ public final class ClusterActionEffects {
   public static void recordMaintenance(StatusDraft status, Action action) {
     action
         .parameters()
-        .forEach(
-            (node, isInMaintenance) ->
-                status
-                    .node(node, true)
-                    .set(NodeFlag.IN_MAINTENANCE, Boolean.parseBoolean(isInMaintenance)));
+        .forEach((node, isInMaintenance) ->
+            status
+                .node(node, true)
+                .set(NodeFlag.IN_MAINTENANCE, Boolean.parseBoolean(isInMaintenance)));
   }
 
   /** Removes the fail counts of a resource. */
   public static void clearFailures(NodeDraft node, String resource) {
     node.attributes()
         .keySet()
-        .removeIf(
-            name ->
-                name.startsWith(FailCount.PREFIX + resource + "#")
-                    || name.startsWith(FailureTimes.PREFIX + resource + "#")
-                    || name.startsWith(FailCount.LAST_FAILURE_PREFIX + resource + "#"));
+        .removeIf(name ->
+            name.startsWith(FailCount.PREFIX + resource + "#")
+                || name.startsWith(FailureTimes.PREFIX + resource + "#")
+                || name.startsWith(FailCount.LAST_FAILURE_PREFIX + resource + "#"));
   }
 }

@@ -70,16 +70,15 @@ public record FormerStopOrder(InstanceTask first, InstanceTask next) {
     StatusDraft status = new StatusDraft(state);
     names
         .activeInstances()
-        .forEach(
-            (instance, id) -> {
-              if (removed.contains(InstanceName.primitiveOf(id))) {
-                NodeDraft node = status.node(instance.node(), names.isRemote(instance.node()));
-                node.setHistoryAttribute(
-                    names.historyName(node, id),
-                    ATTRIBUTE,
-                    String.join(" ", texts.getOrDefault(instance, List.of())));
-              }
-            });
+        .forEach((instance, id) -> {
+          if (removed.contains(InstanceName.primitiveOf(id))) {
+            NodeDraft node = status.node(instance.node(), names.isRemote(instance.node()));
+            node.setHistoryAttribute(
+                names.historyName(node, id),
+                ATTRIBUTE,
+                String.join(" ", texts.getOrDefault(instance, List.of())));
+          }
+        });
     return status.toState();
   }
 
@@ -139,25 +138,24 @@ public record FormerStopOrder(InstanceTask first, InstanceTask next) {
     InstanceTask.stopsAndDemotions(actions, names)
         .forEach((task, action) -> tasks.put(action.id(), task));
     List<FormerStopOrder> pairs = new ArrayList<>();
-    tasks.forEach(
-        (start, first) -> {
-          Set<Integer> seen = new HashSet<>(Set.of(start));
-          Deque<Integer> open = new ArrayDeque<>();
-          decision.order().forEachSuccessor(start, open::add);
-          while (!open.isEmpty()) {
-            int id = open.remove();
-            if (seen.add(id) && STOPPING_TASKS.contains(actions.get(id - 1).task())) {
-              InstanceTask next = tasks.get(id);
-              if (next != null && (isRemoved.test(first) || isRemoved.test(next))) {
-                pairs.add(new FormerStopOrder(first, next));
-              }
-              // A demotion may be needless, and then orders nothing.
-              if (next == null || next.task() == Task.DEMOTE || !isRemoved.test(next)) {
-                decision.order().forEachSuccessor(id, open::add);
-              }
-            }
+    tasks.forEach((start, first) -> {
+      Set<Integer> seen = new HashSet<>(Set.of(start));
+      Deque<Integer> open = new ArrayDeque<>();
+      decision.order().forEachSuccessor(start, open::add);
+      while (!open.isEmpty()) {
+        int id = open.remove();
+        if (seen.add(id) && STOPPING_TASKS.contains(actions.get(id - 1).task())) {
+          InstanceTask next = tasks.get(id);
+          if (next != null && (isRemoved.test(first) || isRemoved.test(next))) {
+            pairs.add(new FormerStopOrder(first, next));
           }
-        });
+          // A demotion may be needless, and then orders nothing.
+          if (next == null || next.task() == Task.DEMOTE || !isRemoved.test(next)) {
+            decision.order().forEachSuccessor(id, open::add);
+          }
+        }
+      }
+    });
     return pairs;
   }
 

@@ -71,11 +71,10 @@ public final class HeldActionFinder {
 
   private void addOperations(List<UnfinishedOperation> unfinished) {
     Map<Instance, Set<TaskName>> tasks = new HashMap<>();
-    unfinished.forEach(
-        operation ->
-            tasks
-                .computeIfAbsent(operation.instance(), unseen -> new HashSet<>())
-                .add(operation.task()));
+    unfinished.forEach(operation ->
+        tasks
+            .computeIfAbsent(operation.instance(), unseen -> new HashSet<>())
+            .add(operation.task()));
     // The action that stands for an operation may be planned on another node.
     Map<String, Set<TaskName>> tasksByResource = new HashMap<>();
     for (Action action : actions) {
@@ -129,10 +128,9 @@ public final class HeldActionFinder {
             .collect(Collectors.toSet());
     Set<TaskName> running =
         unfinished.stream()
-            .filter(
-                each ->
-                    Notification.TASKS.contains(each.task())
-                        && resources.contains(each.instance().resource()))
+            .filter(each ->
+                Notification.TASKS.contains(each.task())
+                    && resources.contains(each.instance().resource()))
             .map(UnfinishedOperation::task)
             .collect(Collectors.toSet());
     if (running.isEmpty()) {

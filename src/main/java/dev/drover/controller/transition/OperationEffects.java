@@ -129,11 +129,9 @@ public final class OperationEffects {
         && !operation.hasFailed()
         && status.toState().status().nodes().stream()
             .filter(target -> target.name().equals(operation.migrateTarget()))
-            .anyMatch(
-                target ->
-                    target.activeResources().contains(operation.resource())
-                        && status.node(target.name()).migrationSource(operation.resource())
-                            == null);
+            .anyMatch(target ->
+                target.activeResources().contains(operation.resource())
+                    && status.node(target.name()).migrationSource(operation.resource()) == null);
   }
 
   /** Whether a probe expects the state that the last recorded operation has brought about. */
@@ -146,12 +144,11 @@ public final class OperationEffects {
           default -> Set.of(Task.START, Task.DEMOTE);
         };
     return node.operations(entry.historyName()).stream()
-        .anyMatch(
-            last ->
-                last.id().equals(entry.resource() + "_last_0")
-                    && changes.contains(last.operation())
-                    && !last.awaitsResult()
-                    && !last.hasFailed());
+        .anyMatch(last ->
+            last.id().equals(entry.resource() + "_last_0")
+                && changes.contains(last.operation())
+                && !last.awaitsResult()
+                && !last.hasFailed());
   }
 
   /**

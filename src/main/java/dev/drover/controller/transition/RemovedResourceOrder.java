@@ -59,28 +59,23 @@ public final class RemovedResourceOrder {
         }
       }
     }
-    removed.forEach(
-        (instance, history) -> {
-          Action stop = endings.get(new InstanceTask(instance, Task.STOP));
-          if (stop != null && stop.kind() == ExecutorKind.RESOURCE) {
-            List<Action> successors =
-                successors(
-                    stop,
-                    history,
-                    digests(state, instance, history),
-                    executed,
-                    decision.agentCalls());
-            List<Action> probes = successors.stream().filter(Action::isProbe).toList();
-            // The stops of dependent resources come first, so they cannot wait for these probes.
-            editor.awaitedBy(stop, any -> true).stream()
-                .filter(earlier -> !earlier.task().isStartOrPromote())
-                .forEach(earlier -> editor.release(earlier, probes));
-            editor.order(stop, successors);
-            List<Action> starts = startsThatWait(state, instance.node(), executed);
-            starts.removeAll(editor.awaitedBy(stop, any -> true));
-            editor.order(stop, starts);
-          }
-        });
+    removed.forEach((instance, history) -> {
+      Action stop = endings.get(new InstanceTask(instance, Task.STOP));
+      if (stop != null && stop.kind() == ExecutorKind.RESOURCE) {
+        List<Action> successors =
+            successors(
+                stop, history, digests(state, instance, history), executed, decision.agentCalls());
+        List<Action> probes = successors.stream().filter(Action::isProbe).toList();
+        // The stops of dependent resources come first, so they cannot wait for these probes.
+        editor.awaitedBy(stop, any -> true).stream()
+            .filter(earlier -> !earlier.task().isStartOrPromote())
+            .forEach(earlier -> editor.release(earlier, probes));
+        editor.order(stop, successors);
+        List<Action> starts = startsThatWait(state, instance.node(), executed);
+        starts.removeAll(editor.awaitedBy(stop, any -> true));
+        editor.order(stop, starts);
+      }
+    });
   }
 
   /**
@@ -95,18 +90,17 @@ public final class RemovedResourceOrder {
       List<Action> executed,
       Map<Integer, PlannedAgentCall> calls) {
     return executed.stream()
-        .filter(
-            action -> {
-              PlannedAgentCall call = calls.get(action.id());
-              if (call == null || !Claim.appliesTo(call.agent())) {
-                return false;
-              }
-              return action.isProbe()
-                  ? Objects.equals(action.node(), stop.node())
-                  : action.task() == Task.START
-                      && call.agent().equals(history.agent())
-                      && digests.contains(call.digest());
-            })
+        .filter(action -> {
+          PlannedAgentCall call = calls.get(action.id());
+          if (call == null || !Claim.appliesTo(call.agent())) {
+            return false;
+          }
+          return action.isProbe()
+              ? Objects.equals(action.node(), stop.node())
+              : action.task() == Task.START
+                  && call.agent().equals(history.agent())
+                  && digests.contains(call.digest());
+        })
         .toList();
   }
 
@@ -121,13 +115,11 @@ public final class RemovedResourceOrder {
       return new ArrayList<>();
     }
     List<Action> starts = new ArrayList<>(executed);
-    starts.removeIf(
-        action ->
-            !action.task().isStartOrPromote()
-                || action.kind() != ExecutorKind.RESOURCE
-                || (!node.equals(action.node())
-                    && known.contains(
-                        InstanceName.primitiveOf(String.valueOf(action.resource())))));
+    starts.removeIf(action ->
+        !action.task().isStartOrPromote()
+            || action.kind() != ExecutorKind.RESOURCE
+            || (!node.equals(action.node())
+                && known.contains(InstanceName.primitiveOf(String.valueOf(action.resource())))));
     return starts;
   }
 

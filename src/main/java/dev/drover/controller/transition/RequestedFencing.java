@@ -38,9 +38,8 @@ public final class RequestedFencing {
     return state
         .status()
         .findNode(node)
-        .filter(
-            found ->
-                found.attributes().containsKey(ATTRIBUTE) || found.has(NodeFlag.FENCED_START_ID))
+        .filter(found ->
+            found.attributes().containsKey(ATTRIBUTE) || found.has(NodeFlag.FENCED_START_ID))
         .map(found -> found.get(NodeFlag.FENCING_REQUEST_TIME));
   }
 }

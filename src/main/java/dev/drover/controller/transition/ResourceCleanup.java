@@ -46,11 +46,10 @@ public final class ResourceCleanup {
     // On these nodes only the history shows which resources still run.
     Set<String> absentNodes =
         state.status().nodes().stream()
-            .filter(
-                node ->
-                    node.hasLeftWithRunningResources()
-                        || node.wasLost()
-                        || isDisconnectedButActive(node))
+            .filter(node ->
+                node.hasLeftWithRunningResources()
+                    || node.wasLost()
+                    || isDisconnectedButActive(node))
             .map(NodeState::name)
             .collect(Collectors.toSet());
     List<String> nodes =
@@ -66,12 +65,11 @@ public final class ResourceCleanup {
 
       node.history().stream()
           .filter(ResourceHistory::mayBeActive)
-          .filter(
-              history ->
-                  (isGuest && isWorking(history))
-                      || ((FormerStopOrder.isStoredIn(history) || wasRemoved(history, node, state))
-                          && awaitsStop(history)
-                          && !node.isUnmanaged(history.resource())))
+          .filter(history ->
+              (isGuest && isWorking(history))
+                  || ((FormerStopOrder.isStoredIn(history) || wasRemoved(history, node, state))
+                      && awaitsStop(history)
+                      && !node.isUnmanaged(history.resource())))
           .forEach(history -> kept.add(new Instance(history.resource(), node.name())));
     }
     Set<String> migrating = MigrationTargets.migrating(state);

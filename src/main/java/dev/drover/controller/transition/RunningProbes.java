@@ -106,11 +106,10 @@ public final class RunningProbes {
     decision.configuredColocations().forEach(pair -> relate(pair.dependent(), pair.primary()));
     decision
         .configuredOrders()
-        .forEach(
-            pair ->
-                relate(
-                    pair.first() == null ? pair.firstAnyOf() : pair.first(),
-                    pair.next() == null ? pair.nextAnyOf() : pair.next()));
+        .forEach(pair ->
+            relate(
+                pair.first() == null ? pair.firstAnyOf() : pair.first(),
+                pair.next() == null ? pair.nextAnyOf() : pair.next()));
     List<Action> operations =
         decision.decision().transition().executedActions().stream()
             .filter(
@@ -129,9 +128,8 @@ public final class RunningProbes {
         .forEach(start -> probed.remove(baseName(start.resource())));
     hold(
         operations.stream()
-            .filter(
-                action ->
-                    isAbout(action, Task.PROMOTE) && probed.contains(baseName(action.resource())))
+            .filter(action ->
+                isAbout(action, Task.PROMOTE) && probed.contains(baseName(action.resource())))
             .toList(),
         firstProbes);
   }
@@ -189,9 +187,8 @@ public final class RunningProbes {
       for (ResourceHistory history : node.history()) {
         history
             .latestOperation()
-            .filter(
-                last ->
-                    last.operation() == Task.MONITOR && last.intervalMs() == 0 && last.hasFailed())
+            .filter(last ->
+                last.operation() == Task.MONITOR && last.intervalMs() == 0 && last.hasFailed())
             .filter(
                 last -> last.status() != OperationResult.DONE || !ANSWERS.contains(last.exitCode()))
             .ifPresent(last -> failed.add(new Instance(history.resource(), node.name())));

@@ -131,13 +131,12 @@ public final class Transition {
     if (next.isEmpty()) {
       next = firstReady(ready.headSet(nextPosition, false), isAllowed);
     }
-    next.ifPresent(
-        action -> {
-          int position = nodeOf(action.id()).position;
-          ready.remove(position);
-          running.put(action.id(), action);
-          nextPosition = position + 1;
-        });
+    next.ifPresent(action -> {
+      int position = nodeOf(action.id()).position;
+      ready.remove(position);
+      running.put(action.id(), action);
+      nextPosition = position + 1;
+    });
     return next;
   }
 

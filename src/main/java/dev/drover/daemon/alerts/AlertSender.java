@@ -254,13 +254,12 @@ public final class AlertSender implements AutoCloseable {
             .filter(configured -> !configured.isZero() && !configured.isNegative())
             .orElse(DEFAULT_TIMEOUT);
     try {
-      preparation.execute(
-          () -> {
-            environment.putAll(withSecrets(alert, parameters));
-            programs.start(
-                new Program(List.of(alert.path()), environment, "", timeout),
-                result -> logFailure(alert, event, result));
-          });
+      preparation.execute(() -> {
+        environment.putAll(withSecrets(alert, parameters));
+        programs.start(
+            new Program(List.of(alert.path()), environment, "", timeout),
+            result -> logFailure(alert, event, result));
+      });
     } catch (RejectedExecutionException full) {
       logger.warn(
           "alert %s is not called: too many calls wait, or the daemon is stopping"

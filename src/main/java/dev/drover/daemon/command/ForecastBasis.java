@@ -47,27 +47,25 @@ final class ForecastBasis {
     facts.add("online " + (node.belongsToCluster() && node.hadDaemonOnline()));
     facts.add("examinations " + node.get(NodeFlag.FAILED_EXAMINATIONS));
     node.attributes()
-        .forEach(
-            (name, value) -> {
-              if (name.startsWith(FailCount.PREFIX)) {
-                // A service that keeps failing must not prevent the change that repairs it.
-                facts.add(name);
-              } else if (PromotionScoreAttribute.matches(name) && value.startsWith("-")) {
-                facts.add(name + " forbids a promotion");
-              } else if (name.startsWith("#health")
-                  || name.equals("shutdown")
-                  || name.equals(NodeMode.STANDBY.attribute())
-                  || name.equals(RequestedFencing.ATTRIBUTE)) {
-                facts.add(name + "=" + value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (name.startsWith(FailCount.PREFIX)) {
+            // A service that keeps failing must not prevent the change that repairs it.
+            facts.add(name);
+          } else if (PromotionScoreAttribute.matches(name) && value.startsWith("-")) {
+            facts.add(name + " forbids a promotion");
+          } else if (name.startsWith("#health")
+              || name.equals("shutdown")
+              || name.equals(NodeMode.STANDBY.attribute())
+              || name.equals(RequestedFencing.ATTRIBUTE)) {
+            facts.add(name + "=" + value);
+          }
+        });
     FailCount.read(node.attributes(), name -> name)
-        .forEach(
-            (resource, failures) -> {
-              if (thresholds.isReached(resource, failures.count())) {
-                facts.add(resource + " has reached its threshold");
-              }
-            });
+        .forEach((resource, failures) -> {
+          if (thresholds.isReached(resource, failures.count())) {
+            facts.add(resource + " has reached its threshold");
+          }
+        });
     return facts;
   }
 }

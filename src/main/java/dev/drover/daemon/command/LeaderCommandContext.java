@@ -52,13 +52,12 @@ public record LeaderCommandContext(
 
   /** Reports success once the changes of the command are committed. */
   public void respondOnceCommitted(String text) {
-    leader.whenCommitted(
-        isCommitted ->
-            respond.accept(
-                isCommitted
-                    ? CommandResponse.ok(text)
-                    : CommandResponse.unavailable(
-                        "the leader has changed, so the change may not have been committed\nhint: check `drover status`, then retry")));
+    leader.whenCommitted(isCommitted ->
+        respond.accept(
+            isCommitted
+                ? CommandResponse.ok(text)
+                : CommandResponse.unavailable(
+                    "the leader has changed, so the change may not have been committed\nhint: check `drover status`, then retry")));
   }
 
   public ClusterState state() {

@@ -43,9 +43,8 @@ public final class LogEntryAppender {
       return;
     }
     var unused =
-        appended.whenComplete(
-            (result, problem) ->
-                context.loop().execute(() -> respond.accept(response(result, problem))));
+        appended.whenComplete((result, problem) ->
+            context.loop().execute(() -> respond.accept(response(result, problem))));
   }
 
   /**

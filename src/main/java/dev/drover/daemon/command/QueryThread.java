@@ -54,14 +54,13 @@ public final class QueryThread {
       onFailure.accept(CommandResponse.unavailable(MAX_WAITING + " queries are already pending"));
       return;
     }
-    thread.execute(
-        () -> {
-          try {
-            loop.execute(run(query, then, onFailure));
-          } finally {
-            capacity.release();
-          }
-        });
+    thread.execute(() -> {
+      try {
+        loop.execute(run(query, then, onFailure));
+      } finally {
+        capacity.release();
+      }
+    });
   }
 
   /** Runs a query, and returns what passes its outcome on. */

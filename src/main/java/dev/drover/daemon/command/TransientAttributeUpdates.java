@@ -163,12 +163,11 @@ public final class TransientAttributeUpdates {
   public Map<String, String> latestValues(StatusWriter leader, String node) {
     useLeader(leader);
     Map<String, String> all = valuesWithPrivate(leader.state(), node);
-    pendingValues.forEach(
-        (name, pendingValue) -> {
-          if (name.node.equals(node)) {
-            setValue(all, name.attribute, pendingValue.value);
-          }
-        });
+    pendingValues.forEach((name, pendingValue) -> {
+      if (name.node.equals(node)) {
+        setValue(all, name.attribute, pendingValue.value);
+      }
+    });
     return all;
   }
 
@@ -257,23 +256,20 @@ public final class TransientAttributeUpdates {
     Map<Name, PendingValue> logged = new LinkedHashMap<>(changes);
     logged
         .keySet()
-        .removeIf(
-            name ->
-                measured.contains(name.attribute) || CheckConfig.isTimeAttribute(name.attribute));
-    logged.forEach(
-        (name, pendingValue) ->
-            describeChange(leader.state(), name, pendingValue.value).ifPresent(lines::add));
+        .removeIf(name ->
+            measured.contains(name.attribute) || CheckConfig.isTimeAttribute(name.attribute));
+    logged.forEach((name, pendingValue) ->
+        describeChange(leader.state(), name, pendingValue.value).ifPresent(lines::add));
     List<NodeState> nodes = leader.state().status().nodes();
     leader.change(
         status ->
-            changes.forEach(
-                (name, pendingValue) -> {
-                  String value = pendingValue.value;
-                  setValue(status.node(name.node).attributes(), name.attribute, value);
-                  if (value != null) {
-                    CheckFailureMarks.update(status, nodes, name.node, name.attribute, value);
-                  }
-                }),
+            changes.forEach((name, pendingValue) -> {
+              String value = pendingValue.value;
+              setValue(status.node(name.node).attributes(), name.attribute, value);
+              if (value != null) {
+                CheckFailureMarks.update(status, nodes, name.node, name.attribute, value);
+              }
+            }),
         String.join("; ", lines));
   }
 

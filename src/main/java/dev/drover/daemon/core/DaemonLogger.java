@@ -108,12 +108,11 @@ public final class DaemonLogger {
 
     /** Switches on the log. Has no effect once the first logger was created. */
     public static void enable() {
-      LEVELS.forEach(
-          (name, level) -> {
-            if (System.getProperty(PROPERTY_PREFIX + name) == null) {
-              System.setProperty(PROPERTY_PREFIX + name, level);
-            }
-          });
+      LEVELS.forEach((name, level) -> {
+        if (System.getProperty(PROPERTY_PREFIX + name) == null) {
+          System.setProperty(PROPERTY_PREFIX + name, level);
+        }
+      });
       // SLF4J's simple back end always writes the level, and keeps the stream that it finds first.
       PrintStream standardError = System.err;
       System.setErr(new EventLineStream(standardError));

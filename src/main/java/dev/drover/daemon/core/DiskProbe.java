@@ -27,15 +27,14 @@ public final class DiskProbe {
   /** Completes when the file was synced, or with the error. */
   public CompletableFuture<Void> run() {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    thread.execute(
-        () -> {
-          try {
-            write();
-            done.complete(null);
-          } catch (IOException | RuntimeException e) {
-            done.completeExceptionally(e);
-          }
-        });
+    thread.execute(() -> {
+      try {
+        write();
+        done.complete(null);
+      } catch (IOException | RuntimeException e) {
+        done.completeExceptionally(e);
+      }
+    });
     return done;
   }
 

@@ -113,14 +113,13 @@ public final class NodeEventLoop implements Executor, AutoCloseable {
 
   /** Runs one more task, drops all others, and waits until it has ended. */
   public void runLastAndClose(Runnable last) {
-    execute(
-        () -> {
-          try {
-            last.run();
-          } finally {
-            executor.shutdownNow();
-          }
-        });
+    execute(() -> {
+      try {
+        last.run();
+      } finally {
+        executor.shutdownNow();
+      }
+    });
     close(LAST_TASK_TIMEOUT);
   }
 

@@ -154,12 +154,11 @@ public final class ExaminationCoordinator {
       return;
     }
     current()
-        .ifPresent(
-            nodes -> {
-              nodes.update();
-              select(nodes, isTested).forEach(each -> each.testFailed(failure, maskOf(nodes)));
-              nodes.recordFaults();
-            });
+        .ifPresent(nodes -> {
+          nodes.update();
+          select(nodes, isTested).forEach(each -> each.testFailed(failure, maskOf(nodes)));
+          nodes.recordFaults();
+        });
     respond.run();
   }
 
@@ -236,12 +235,11 @@ public final class ExaminationCoordinator {
 
     current()
         .filter(this::mayExamine)
-        .ifPresent(
-            nodes -> {
-              nodes.update();
-              nodes.recordFaults();
-              sendDue(nodes);
-            });
+        .ifPresent(nodes -> {
+          nodes.update();
+          nodes.recordFaults();
+          sendDue(nodes);
+        });
   }
 
   private boolean mayExamine(ExaminedNodes nodes) {

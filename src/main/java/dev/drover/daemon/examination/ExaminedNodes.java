@@ -107,16 +107,15 @@ final class ExaminedNodes {
             .toList();
     List<String> names = online.stream().map(NodeState::name).toList();
     Map<String, Basis> bases = new TreeMap<>();
-    online.forEach(
-        node ->
-            bases.put(
-                node.name(),
-                new Basis(
-                    state.configuration(),
-                    node.history(),
-                    node.get(NodeFlag.UNMANAGED_RESOURCES, NameList.NONE),
-                    changing,
-                    names)));
+    online.forEach(node ->
+        bases.put(
+            node.name(),
+            new Basis(
+                state.configuration(),
+                node.history(),
+                node.get(NodeFlag.UNMANAGED_RESOURCES, NameList.NONE),
+                changing,
+                names)));
     return bases;
   }
 
@@ -145,11 +144,10 @@ final class ExaminedNodes {
     if (!changed.isEmpty()) {
       controller.changeStatus(
           status ->
-              changed.forEach(
-                  (node, faults) ->
-                      status
-                          .node(node)
-                          .set(NodeFlag.FAILED_EXAMINATIONS, faults.isEmpty() ? null : faults)),
+              changed.forEach((node, faults) ->
+                  status
+                      .node(node)
+                      .set(NodeFlag.FAILED_EXAMINATIONS, faults.isEmpty() ? null : faults)),
           events.stream().limit(MAX_EVENTS).toList(),
           context.clock().instant());
     }
@@ -161,29 +159,26 @@ final class ExaminedNodes {
     Stream<String> found =
         after.stream()
             .filter(fault -> fault.provider().isEmpty() && !before.contains(fault))
-            .map(
-                fault ->
-                    "%s: examination of %s %s (%s)"
-                        .formatted(
-                            node,
-                            fault.subject().describe(),
-                            fault.comesWithoutFailure() ? "has a notice" : "failed",
-                            fault.reason()));
+            .map(fault ->
+                "%s: examination of %s %s (%s)"
+                    .formatted(
+                        node,
+                        fault.subject().describe(),
+                        fault.comesWithoutFailure() ? "has a notice" : "failed",
+                        fault.reason()));
     Stream<String> gone =
         before.stream()
             .filter(fault -> fault.provider().isEmpty())
             .map(ExaminationFault::subject)
             .distinct()
-            .filter(
-                subject ->
-                    after.stream()
-                        .noneMatch(
-                            fault -> fault.provider().isEmpty() && fault.subject().equals(subject)))
-            .map(
-                subject ->
-                    "%s: examination of %s no longer %s"
-                        .formatted(
-                            node, subject.describe(), isPlanned(node, subject) ? "fails" : "runs"));
+            .filter(subject ->
+                after.stream()
+                    .noneMatch(
+                        fault -> fault.provider().isEmpty() && fault.subject().equals(subject)))
+            .map(subject ->
+                "%s: examination of %s no longer %s"
+                    .formatted(
+                        node, subject.describe(), isPlanned(node, subject) ? "fails" : "runs"));
     return Stream.concat(found, gone).map(EventLine::info).toList();
   }
 
@@ -197,16 +192,15 @@ final class ExaminedNodes {
     JudgedExaminations judged = leader.clusterController().judgedExaminations();
     List<ExaminationState> states = new ArrayList<>();
     readBases()
-        .forEach(
-            (name, basis) -> {
-              Optional<NodeExaminations> known =
-                  leader.state().status().findNode(name).flatMap(this::findCurrent);
-              known.ifPresent(node -> states.addAll(node.states(judged)));
-              if (known.filter(node -> node.isBasedOn(basis)).isEmpty()) {
-                states.add(
-                    new ExaminationState(name, null, ExaminationState.Verdict.PENDING, null, ""));
-              }
-            });
+        .forEach((name, basis) -> {
+          Optional<NodeExaminations> known =
+              leader.state().status().findNode(name).flatMap(this::findCurrent);
+          known.ifPresent(node -> states.addAll(node.states(judged)));
+          if (known.filter(node -> node.isBasedOn(basis)).isEmpty()) {
+            states.add(
+                new ExaminationState(name, null, ExaminationState.Verdict.PENDING, null, ""));
+          }
+        });
     return states;
   }
 }

@@ -79,10 +79,9 @@ final class FaultDamper {
 
   private static List<ExaminationFault> withoutTexts(List<ExaminationFault> faults) {
     return faults.stream()
-        .map(
-            each ->
-                new ExaminationFault(
-                    each.subject(), "", each.isNotice(), each.provider(), each.noticeKind()))
+        .map(each ->
+            new ExaminationFault(
+                each.subject(), "", each.isNotice(), each.provider(), each.noticeKind()))
         .toList();
   }
 }

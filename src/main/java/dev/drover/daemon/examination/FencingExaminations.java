@@ -53,10 +53,9 @@ final class FencingExaminations {
       onlineNodes.stream()
           .filter(target -> !target.equals(node))
           .sorted(Comparator.comparing(target -> site.member(target).isEmpty()))
-          .flatMap(
-              target ->
-                  devicesFor(node, target, topology.levelsFor(target))
-                      .map(device -> create(device, target)))
+          .flatMap(target ->
+              devicesFor(node, target, topology.levelsFor(target))
+                  .map(device -> create(device, target)))
           .limit(MAX_DEVICE_EXAMINATIONS)
           .forEach(all::add);
     }
@@ -70,12 +69,10 @@ final class FencingExaminations {
         .configuration()
         .allResources()
         .filter(each -> each.agent() != null && each.agent().isFenceDevice())
-        .filter(
-            device ->
-                !excluded.contains(device.id()) && FencingTargetOptions.of(device).mayFence(target))
-        .filter(
-            device ->
-                levels.isEmpty() || levels.stream().anyMatch(level -> level.contains(device.id())));
+        .filter(device ->
+            !excluded.contains(device.id()) && FencingTargetOptions.of(device).mayFence(target))
+        .filter(device ->
+            levels.isEmpty() || levels.stream().anyMatch(level -> level.contains(device.id())));
   }
 
   private Examination create(ResourceConfig device, String target) {

@@ -136,9 +136,8 @@ final class NodeExaminations {
     List<ExaminationState> states = new ArrayList<>();
     all().flatMap(each -> each.states(node, judged)).forEach(states::add);
     plan.skipped()
-        .forEach(
-            (subject, reason) ->
-                states.add(new ExaminationState(node, subject, Verdict.ASSUMED, null, reason)));
+        .forEach((subject, reason) ->
+            states.add(new ExaminationState(node, subject, Verdict.ASSUMED, null, reason)));
     if (!plan.omission().isEmpty()) {
       states.add(new ExaminationState(node, null, Verdict.ASSUMED, null, plan.omission()));
     }

@@ -199,14 +199,13 @@ final class RecurringExamination {
     boolean affectsOnlyStatus =
         examination.check().filter(CheckConfig::affectsOnlyStatus).isPresent();
     return result.defects().stream()
-        .map(
-            defect ->
-                new ExaminationFault(
-                    subject(),
-                    toLine(mask.apply(defect.reason())),
-                    defect.notice() || affectsOnlyStatus,
-                    providers.findFor(examination, defect),
-                    defect.noticeKind()))
+        .map(defect ->
+            new ExaminationFault(
+                subject(),
+                toLine(mask.apply(defect.reason())),
+                defect.notice() || affectsOnlyStatus,
+                providers.findFor(examination, defect),
+                defect.noticeKind()))
         .distinct()
         // The limit must not drop a real fault for one that a disk would remove, or for a notice.
         .sorted(
@@ -232,12 +231,11 @@ final class RecurringExamination {
   Stream<ExaminationState> states(String node, JudgedExaminations judged) {
     if (!faults().isEmpty()) {
       return faults().stream()
-          .map(
-              fault ->
-                  judged
-                      .find(node, fault)
-                      .map(this::stateOf)
-                      .orElseGet(() -> state(node, Verdict.PENDING, "")));
+          .map(fault ->
+              judged
+                  .find(node, fault)
+                  .map(this::stateOf)
+                  .orElseGet(() -> state(node, Verdict.PENDING, "")));
     } else if (!assumption.isEmpty()) {
       return Stream.of(state(node, Verdict.ASSUMED, assumption));
     }

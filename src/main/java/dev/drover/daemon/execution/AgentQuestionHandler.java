@@ -170,10 +170,9 @@ public final class AgentQuestionHandler {
     startGuards.replaceAll(
         resources,
         failure ->
-            loop.execute(
-                () ->
-                    respond.accept(
-                        failure.map(CommandResponse::rejected).orElse(CommandResponse.ok("")))));
+            loop.execute(() ->
+                respond.accept(
+                    failure.map(CommandResponse::rejected).orElse(CommandResponse.ok("")))));
   }
 
   /** Runs outside the event loop, because a file system may hang. */

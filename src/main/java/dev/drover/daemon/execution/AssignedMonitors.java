@@ -244,10 +244,8 @@ final class AssignedMonitors {
     for (AssignedMonitor monitor : monitorsOf(resource)) {
       if (monitor.recurring != null) {
         int runCount = monitor.runCount;
-        monitor.recurring.runNow(
-            result ->
-                eventLoop.execute(
-                    () -> earlyRunFinished(monitor, runCount, result.operationResult())));
+        monitor.recurring.runNow(result ->
+            eventLoop.execute(() -> earlyRunFinished(monitor, runCount, result.operationResult())));
       }
     }
   }
@@ -256,9 +254,8 @@ final class AssignedMonitors {
   void runOnce(Function<AgentCall, Optional<AgentCall>> variant) {
     monitorsByKey.values().stream()
         .filter(monitor -> monitor.recurring != null)
-        .flatMap(
-            monitor ->
-                variant.apply(ResourceOperationQueue.toAgentCall(monitor.assignment)).stream())
+        .flatMap(monitor ->
+            variant.apply(ResourceOperationQueue.toAgentCall(monitor.assignment)).stream())
         .distinct()
         .forEach(call -> agents.start(call, result -> {}));
   }

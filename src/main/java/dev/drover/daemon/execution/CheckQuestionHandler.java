@@ -56,14 +56,13 @@ public final class CheckQuestionHandler {
       respond.accept(CommandResponse.invalid("expected a resource and one valid check"));
       return;
     }
-    fileReader.execute(
-        () ->
-            CheckTrial.run(
-                agents,
-                context.machine().monotonicClock(),
-                resource,
-                checks.get(0),
-                context.node(),
-                trial -> context.loop().execute(() -> respond.accept(JsonResponse.of(trial)))));
+    fileReader.execute(() ->
+        CheckTrial.run(
+            agents,
+            context.machine().monotonicClock(),
+            resource,
+            checks.get(0),
+            context.node(),
+            trial -> context.loop().execute(() -> respond.accept(JsonResponse.of(trial)))));
   }
 }

@@ -165,11 +165,10 @@ public final class ExaminationService {
     String hosts = addresses.stream().map(Address::host).collect(Collectors.joining(", "));
     return isAnyReachable
         .apply(addresses)
-        .thenApply(
-            answers ->
-                answers
-                    ? ExaminationResult.PASSED
-                    : ExaminationResult.failed(
-                        "none of its `reach` addresses answers (%s)".formatted(hosts)));
+        .thenApply(answers ->
+            answers
+                ? ExaminationResult.PASSED
+                : ExaminationResult.failed(
+                    "none of its `reach` addresses answers (%s)".formatted(hosts)));
   }
 }

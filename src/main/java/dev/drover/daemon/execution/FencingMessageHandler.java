@@ -60,9 +60,8 @@ public final class FencingMessageHandler {
 
   /** Cancels the fencing of earlier leaders, and reports which nodes were fenced from here. */
   public void leaderAnnounced(String leader, LeaderToken token) {
-    cancelIf(
-        (assignment, by) ->
-            !assignment.token().isSameTerm(token) && assignment.token().compareTo(token) < 0);
+    cancelIf((assignment, by) ->
+        !assignment.token().isSameTerm(token) && assignment.token().compareTo(token) < 0);
     assignmentHandler.leaderChanged(leader);
   }
 
@@ -79,12 +78,11 @@ public final class FencingMessageHandler {
 
   private void cancelIf(BiPredicate<FencingAssignment, String> isOutdated) {
     cancelled.retainAll(assignmentHandler.running.keySet());
-    assignmentHandler.running.forEach(
-        (assignment, by) -> {
-          if (isOutdated.test(assignment, by) && cancelled.add(assignment)) {
-            fencingService.cancelForLeader(assignment.target(), "its leader's term is over");
-          }
-        });
+    assignmentHandler.running.forEach((assignment, by) -> {
+      if (isOutdated.test(assignment, by) && cancelled.add(assignment)) {
+        fencingService.cancelForLeader(assignment.target(), "its leader's term is over");
+      }
+    });
   }
 
   /** Frees the devices, because this member may be the one that is cut off and has to be fenced. */
@@ -120,20 +118,19 @@ public final class FencingMessageHandler {
         (certainty, reason) ->
             context
                 .loop()
-                .execute(
-                    () -> {
-                      boolean hasSucceeded = certainty != Certainty.FAILED;
-                      if (hasSucceeded) {
-                        context
-                            .logger()
-                            .log("%s succeeded here (%s) %s".formatted(subject, reason, decision));
-                      } else {
-                        context
-                            .logger()
-                            .warn("%s failed here (%s) %s".formatted(subject, reason, decision));
-                      }
-                      whenEnded.accept(certainty, reason);
-                    }));
+                .execute(() -> {
+                  boolean hasSucceeded = certainty != Certainty.FAILED;
+                  if (hasSucceeded) {
+                    context
+                        .logger()
+                        .log("%s succeeded here (%s) %s".formatted(subject, reason, decision));
+                  } else {
+                    context
+                        .logger()
+                        .warn("%s failed here (%s) %s".formatted(subject, reason, decision));
+                  }
+                  whenEnded.accept(certainty, reason);
+                }));
   }
 
   /** Whether a node is the other one of two members, which has no vote if a leader fences it. */

@@ -143,11 +143,10 @@ public final class FencingService implements AutoCloseable {
    */
   public void loadAgentMetadata(ClusterState state) {
     FencingTopologyBuilder.devices(state.configuration(), clock.instant())
-        .forEach(
-            parsed -> {
-              // A fencing asks again after a failure, and reports it.
-              var unused = runner.metadata(parsed.device());
-            });
+        .forEach(parsed -> {
+          // A fencing asks again after a failure, and reports it.
+          var unused = runner.metadata(parsed.device());
+        });
   }
 
   private FencingDevice withLoggedProblems(ParsedDevice parsedDevice) {
@@ -226,11 +225,10 @@ public final class FencingService implements AutoCloseable {
         recentAttempts
             .joinOrStart(assignment, () -> fencingExecutor.fence(request, callPermit))
             .whenComplete((result, error) -> ownTargets.remove(assignment.target(), mark))
-            .thenAccept(
-                result ->
-                    listener.fencingFinished(
-                        result.certainty(),
-                        result.hasSucceeded() ? describe(result) : result.reason()));
+            .thenAccept(result ->
+                listener.fencingFinished(
+                    result.certainty(),
+                    result.hasSucceeded() ? describe(result) : result.reason()));
   }
 
   /**
@@ -248,17 +246,16 @@ public final class FencingService implements AutoCloseable {
         devices.stream()
             .filter(device -> device.id().equals(name))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "`%s`: expected the name of a fencing device%s"
-                            .formatted(
-                                name,
-                                devices.isEmpty()
-                                    ? ""
-                                    : devices.stream()
-                                        .map(FencingDevice::id)
-                                        .collect(Collectors.joining(", ", ": ", "")))));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "`%s`: expected the name of a fencing device%s"
+                        .formatted(
+                            name,
+                            devices.isEmpty()
+                                ? ""
+                                : devices.stream()
+                                    .map(FencingDevice::id)
+                                    .collect(Collectors.joining(", ", ": ", "")))));
     return runner.test(found, TIMEOUT);
   }
 

@@ -43,12 +43,11 @@ final class ImpliedTimeouts implements ResourceAgent {
     var unused =
         advisor
             .advise(call)
-            .thenAccept(
-                advice -> {
-                  if (mayStart.complete(true)) {
-                    running.complete(agents.start(extend(call, advice), whenEnded));
-                  }
-                });
+            .thenAccept(advice -> {
+              if (mayStart.complete(true)) {
+                running.complete(agents.start(extend(call, advice), whenEnded));
+              }
+            });
     return () -> {
       if (mayStart.complete(false)) {
         whenEnded.accept(AgentResult.cancelled(call, Duration.ZERO));

@@ -40,15 +40,14 @@ public final class InstalledAgentInventory {
             .sorted()
             .map(AgentId::parse)
             .filter(agent -> !installed.isInstalled(agent))
-            .map(
-                agent ->
-                    agent
-                        + SpellingSuggestion.closest(
-                                agent.toString(), installed.findAgents(agent.standard()))
-                            // A masked unit is listed, and would be the closest to its own name.
-                            .filter(suggestion -> installed.isInstalled(AgentId.parse(suggestion)))
-                            .map(suggestion -> SUGGESTION_SEPARATOR + suggestion)
-                            .orElse(""))
+            .map(agent ->
+                agent
+                    + SpellingSuggestion.closest(
+                            agent.toString(), installed.findAgents(agent.standard()))
+                        // A masked unit is listed, and would be the closest to its own name.
+                        .filter(suggestion -> installed.isInstalled(AgentId.parse(suggestion)))
+                        .map(suggestion -> SUGGESTION_SEPARATOR + suggestion)
+                        .orElse(""))
             .collect(Collectors.joining("\n"));
     return CommandResponse.ok(text);
   }

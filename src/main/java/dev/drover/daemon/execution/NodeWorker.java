@@ -288,15 +288,14 @@ public final class NodeWorker implements AutoCloseable {
    * @return completes when no resource needs this node any more
    */
   public CompletableFuture<Void> requestShutdown() {
-    loop.execute(
-        () -> {
-          isShutdownRequested = true;
-          if (leader != null && hasIgnoredConfirmation) {
-            reportTo(leader);
-          } else if (leader != null) {
-            messageSender.send(leader, new ClusterMessage.ShutdownRequest(node));
-          }
-        });
+    loop.execute(() -> {
+      isShutdownRequested = true;
+      if (leader != null && hasIgnoredConfirmation) {
+        reportTo(leader);
+      } else if (leader != null) {
+        messageSender.send(leader, new ClusterMessage.ShutdownRequest(node));
+      }
+    });
     return shutdownConfirmed;
   }
 
@@ -364,12 +363,11 @@ public final class NodeWorker implements AutoCloseable {
     pacemaker = state;
     if (!isFirst) {
       daemonLogger.log("Pacemaker on this machine: " + state.text());
-      loop.execute(
-          () -> {
-            if (leader != null && localListener == null) {
-              reportTo(leader);
-            }
-          });
+      loop.execute(() -> {
+        if (leader != null && localListener == null) {
+          reportTo(leader);
+        }
+      });
     }
   }
 

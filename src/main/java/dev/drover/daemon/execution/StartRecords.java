@@ -92,10 +92,9 @@ public final class StartRecords {
   synchronized List<Claim> claims() {
     return records.values().stream()
         .filter(each -> Claim.appliesTo(each.agent()))
-        .map(
-            each ->
-                new Claim(
-                    each.resource(), false, Claim.Evidence.UNVERIFIED, each.agent(), each.digest()))
+        .map(each ->
+            new Claim(
+                each.resource(), false, Claim.Evidence.UNVERIFIED, each.agent(), each.digest()))
         .toList();
   }
 

@@ -121,11 +121,10 @@ final class FailoverRehearsal implements ActionDispatcher, StateReplicator.Commi
         && !assignment.call().agent().isFenceDevice()) {
       latestMonitor = assignment;
     }
-    replicator.sendAfterCommit(
-        () -> {
-          transmit(new ClusterMessage.OperationAssignmentMessage(assignment));
-          report(assignment, false, assignment.operation().entry().expectedRc());
-        });
+    replicator.sendAfterCommit(() -> {
+      transmit(new ClusterMessage.OperationAssignmentMessage(assignment));
+      report(assignment, false, assignment.operation().entry().expectedRc());
+    });
   }
 
   private void report(OperationAssignment assignment, boolean isMonitorChange, int exitCode) {
@@ -135,20 +134,18 @@ final class FailoverRehearsal implements ActionDispatcher, StateReplicator.Commi
             isMonitorChange,
             assignment,
             OperationResult.exited(exitCode));
-    steps.add(
-        () -> {
-          transmit(new ClusterMessage.OperationResultMessage(report));
-          controller.resultReceived(report, now);
-        });
+    steps.add(() -> {
+      transmit(new ClusterMessage.OperationResultMessage(report));
+      controller.resultReceived(report, now);
+    });
   }
 
   @Override
   public void startFencing(FencingAssignment assignment) {
-    replicator.sendAfterCommit(
-        () -> {
-          transmit(new ClusterMessage.FencingAssignmentMessage(assignment));
-          steps.add(() -> controller.fencingFinished(assignment, true, "rehearsal", now));
-        });
+    replicator.sendAfterCommit(() -> {
+      transmit(new ClusterMessage.FencingAssignmentMessage(assignment));
+      steps.add(() -> controller.fencingFinished(assignment, true, "rehearsal", now));
+    });
   }
 
   private static void transmit(ClusterMessage message) {

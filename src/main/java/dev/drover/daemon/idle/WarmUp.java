@@ -159,11 +159,10 @@ public final class WarmUp implements AutoCloseable {
       roundEnded(report(error), start);
       return;
     }
-    thread.execute(
-        () -> {
-          Outcome outcome = run(round);
-          context.loop().execute(() -> roundEnded(outcome, start));
-        });
+    thread.execute(() -> {
+      Outcome outcome = run(round);
+      context.loop().execute(() -> roundEnded(outcome, start));
+    });
   }
 
   /**

@@ -318,10 +318,8 @@ public final class ActiveLeader
   }
 
   private void operationUnanswered(OperationAssignment assignment, String reason) {
-    enqueue(
-        () ->
-            clusterController.operationUnanswered(
-                assignment, reason, dependencies.clock().instant()));
+    enqueue(() ->
+        clusterController.operationUnanswered(assignment, reason, dependencies.clock().instant()));
   }
 
   /** Returns the operations whose results are missing although their timeouts have passed. */
@@ -457,36 +455,34 @@ public final class ActiveLeader
 
   /** Handles a node's report. */
   void reported(NodeReport report) {
-    enqueue(
-        () -> {
-          if (shutdownApprover.isApproved(report)) {
-            // The node must not join again: the confirmation is on its way, or was lost.
-            reportCollector.reported(report.node());
-            stateReplicator.whenCommitted(
-                isCommitted -> {
-                  if (isCommitted) {
-                    shutdownApprover.nodeStopped(report.node());
-                  }
-                });
-            return;
+    enqueue(() -> {
+      if (shutdownApprover.isApproved(report)) {
+        // The node must not join again: the confirmation is on its way, or was lost.
+        reportCollector.reported(report.node());
+        stateReplicator.whenCommitted(isCommitted -> {
+          if (isCommitted) {
+            shutdownApprover.nodeStopped(report.node());
           }
-          if (isKeptOut(report.node())) {
-            reportCollector.reported(report.node());
-            return;
-          }
-          if (clusterController.isOutdated(report)) {
-            announceLeadership(report.node());
-            return;
-          }
-          operationDeadlines.reported(
-              report.node(), report.runningOperations(), dependencies.pauses().runningTime());
-          for (OperationReport result : report.unconfirmedResults()) {
-            stateReplicator.includeResult(report.node(), result);
-          }
-          reportCollector.reported(report.node());
-          watchdogFencing.nodeReported(report);
-          clusterController.nodeReported(report, dependencies.clock().instant());
         });
+        return;
+      }
+      if (isKeptOut(report.node())) {
+        reportCollector.reported(report.node());
+        return;
+      }
+      if (clusterController.isOutdated(report)) {
+        announceLeadership(report.node());
+        return;
+      }
+      operationDeadlines.reported(
+          report.node(), report.runningOperations(), dependencies.pauses().runningTime());
+      for (OperationReport result : report.unconfirmedResults()) {
+        stateReplicator.includeResult(report.node(), result);
+      }
+      reportCollector.reported(report.node());
+      watchdogFencing.nodeReported(report);
+      clusterController.nodeReported(report, dependencies.clock().instant());
+    });
   }
 
   /** Whether a node must not join again, because its removal relies on it running nothing. */
@@ -507,19 +503,18 @@ public final class ActiveLeader
 
   /** Handles the result of an operation. */
   void resultReceived(String node, OperationReport operationReport) {
-    enqueue(
-        () -> {
-          if (clusterController.hasMissingResults(operationReport)) {
-            // An earlier result was lost with its connection. The node's report contains it.
-            announceLeadership(node);
-            return;
-          }
-          // A lost node must keep its result, which counts only with its next report.
-          if (clusterController.isNewResult(operationReport)) {
-            stateReplicator.includeResult(node, operationReport);
-          }
-          clusterController.resultReceived(operationReport, dependencies.clock().instant());
-        });
+    enqueue(() -> {
+      if (clusterController.hasMissingResults(operationReport)) {
+        // An earlier result was lost with its connection. The node's report contains it.
+        announceLeadership(node);
+        return;
+      }
+      // A lost node must keep its result, which counts only with its next report.
+      if (clusterController.isNewResult(operationReport)) {
+        stateReplicator.includeResult(node, operationReport);
+      }
+      clusterController.resultReceived(operationReport, dependencies.clock().instant());
+    });
   }
 
   /** Handles the loss of a node. */
@@ -531,9 +526,8 @@ public final class ActiveLeader
   public void declareLost(String node) {
     fencingDispatcher
         .removeAssignmentsOf(node)
-        .forEach(
-            assignment ->
-                fencingEnded(assignment, false, node + " was assigned to fence it and is lost"));
+        .forEach(assignment ->
+            fencingEnded(assignment, false, node + " was assigned to fence it and is lost"));
     state().status().findNode(node).ifPresent(this::updateWithheldTakeover);
     clusterController.nodeLost(node, dependencies.clock().instant());
   }
@@ -591,17 +585,16 @@ public final class ActiveLeader
 
   private void sendAfterCommit(OperationAssignment assignment) {
     unsentOperations.add(assignment.number());
-    stateReplicator.sendAfterCommit(
-        () -> {
-          boolean isFirstTime = neverSentOperations.remove(assignment);
-          unsentOperations.remove(assignment.number());
-          // It may have been withdrawn, or its node lost, while a slow disk held up the commit.
-          if ((isFirstTime || assignment.token().equals(token()))
-              && clusterController.pendingOperations().stream()
-                  .anyMatch(assignment::isSameAssignment)) {
-            sendOperation(assignment);
-          }
-        });
+    stateReplicator.sendAfterCommit(() -> {
+      boolean isFirstTime = neverSentOperations.remove(assignment);
+      unsentOperations.remove(assignment.number());
+      // It may have been withdrawn, or its node lost, while a slow disk held up the commit.
+      if ((isFirstTime || assignment.token().equals(token()))
+          && clusterController.pendingOperations().stream()
+              .anyMatch(assignment::isSameAssignment)) {
+        sendOperation(assignment);
+      }
+    });
   }
 
   @Override
@@ -641,15 +634,14 @@ public final class ActiveLeader
     fencingStartTimes.put(assignment, dependencies.clock().instant());
     unsentFencings.add(assignment);
     fencingListener.run();
-    stateReplicator.sendAfterCommit(
-        () -> {
-          // The target may have returned while a slow disk held up the commit.
-          if (unsentFencings.remove(assignment)) {
-            watchdogFencing.fence(fencingDispatcher.restrict(assignment), this::assignFencing);
-          } else {
-            fencingEnded(assignment, false, "the rules no longer request it");
-          }
-        });
+    stateReplicator.sendAfterCommit(() -> {
+      // The target may have returned while a slow disk held up the commit.
+      if (unsentFencings.remove(assignment)) {
+        watchdogFencing.fence(fencingDispatcher.restrict(assignment), this::assignFencing);
+      } else {
+        fencingEnded(assignment, false, "the rules no longer request it");
+      }
+    });
   }
 
   @Override
@@ -736,24 +728,22 @@ public final class ActiveLeader
   /** Handles the fencing of a node that an earlier leader requested and may not have replicated. */
   void fencedForPreviousLeader(String by, ClusterMessage.FencingResultMessage earlier) {
     FencingAssignment assignment = earlier.assignment();
-    enqueue(
-        () -> {
-          if (!PreviousLeaderFencing.isUnrecorded(clusterController.state(), earlier)) {
-            return;
-          }
-          Instant now = dependencies.clock().instant();
-          reportCollector.reported(assignment.target());
-          String requester = RequestedFencing.operator(state(), assignment.target()).orElse(by);
-          recordFencing(PreviousLeaderFencing.toFencingRecord(requester, earlier, now));
-          clusterController.nodeConfirmedOff(
-              assignment.target(),
-              status -> PreviousLeaderFencing.markFenced(status, earlier, now),
-              new EventLine(
-                  PreviousLeaderFencing.eventText(by, earlier), false, assignment.token()),
-              false,
-              now);
-          schedule(FENCED_NODE_CHECK_DELAY, then -> checkAfterFencing(assignment, true));
-        });
+    enqueue(() -> {
+      if (!PreviousLeaderFencing.isUnrecorded(clusterController.state(), earlier)) {
+        return;
+      }
+      Instant now = dependencies.clock().instant();
+      reportCollector.reported(assignment.target());
+      String requester = RequestedFencing.operator(state(), assignment.target()).orElse(by);
+      recordFencing(PreviousLeaderFencing.toFencingRecord(requester, earlier, now));
+      clusterController.nodeConfirmedOff(
+          assignment.target(),
+          status -> PreviousLeaderFencing.markFenced(status, earlier, now),
+          new EventLine(PreviousLeaderFencing.eventText(by, earlier), false, assignment.token()),
+          false,
+          now);
+      schedule(FENCED_NODE_CHECK_DELAY, then -> checkAfterFencing(assignment, true));
+    });
   }
 
   /** Retries a failed fencing. A fenced node that is reachable is asked for a report. */
@@ -792,11 +782,10 @@ public final class ActiveLeader
 
   @Override
   public void notifyFencedNode(String node) {
-    stateReplicator.sendAfterCommit(
-        () ->
-            dependencies
-                .messageSender()
-                .send(node, new ClusterMessage.FencedNotice(clusterController.token())));
+    stateReplicator.sendAfterCommit(() ->
+        dependencies
+            .messageSender()
+            .send(node, new ClusterMessage.FencedNotice(clusterController.token())));
   }
 
   @Override
@@ -819,9 +808,8 @@ public final class ActiveLeader
       ReportedClusterStatus status, List<EventLine> eventLines, Map<String, Long> results) {
     watchdogFencing.statusCommitted(status);
     eventLines.forEach(dependencies.daemonLogger()::log);
-    results.forEach(
-        (node, serial) ->
-            dependencies.messageSender().send(node, new ClusterMessage.ResultsCommitted(serial)));
+    results.forEach((node, serial) ->
+        dependencies.messageSender().send(node, new ClusterMessage.ResultsCommitted(serial)));
   }
 
   @Override

@@ -85,12 +85,11 @@ public final class EligibilityKeeper {
         records().stream().filter(record -> isVoidingDue || record.predates(loss)).toList();
     isVoidingDue = false;
     voidAll(leader, outdated);
-    leader.onStateChanged(
-        () -> {
-          if (!records().isEmpty()) {
-            leader.schedule(Duration.ZERO, now -> followManagement(leader));
-          }
-        });
+    leader.onStateChanged(() -> {
+      if (!records().isEmpty()) {
+        leader.schedule(Duration.ZERO, now -> followManagement(leader));
+      }
+    });
   }
 
   /** A loss that was accepted here has not happened if another member leads with its log. */
@@ -232,9 +231,8 @@ public final class EligibilityKeeper {
     var unused =
         leader
             .appendInOwnTerm(MessageCodec.encode(entries.get()))
-            .whenComplete(
-                (result, problem) ->
-                    context.loop().execute(() -> appendEnded(leader, entries, result, problem)));
+            .whenComplete((result, problem) ->
+                context.loop().execute(() -> appendEnded(leader, entries, result, problem)));
   }
 
   private void appendEnded(

@@ -85,17 +85,16 @@ final class FencingDispatcher {
 
   /** Repeats the last message about each assignment of a member, because it may be lost. */
   void resendAssignments(String member) {
-    assignedMembers.forEach(
-        (assignment, assignedTo) -> {
-          if (assignedTo.equals(member)) {
-            var unused =
-                send.test(
-                    member,
-                    cancelled.contains(assignment)
-                        ? new ClusterMessage.FencingCancellation(assignment)
-                        : new ClusterMessage.FencingAssignmentMessage(assignment));
-          }
-        });
+    assignedMembers.forEach((assignment, assignedTo) -> {
+      if (assignedTo.equals(member)) {
+        var unused =
+            send.test(
+                member,
+                cancelled.contains(assignment)
+                    ? new ClusterMessage.FencingCancellation(assignment)
+                    : new ClusterMessage.FencingAssignmentMessage(assignment));
+      }
+    });
   }
 
   @Nullable String assignedMember(FencingAssignment assignment) {
@@ -111,13 +110,12 @@ final class FencingDispatcher {
     Duration clusterTimeout = assignment.timeout();
     return FencingTopologyBuilder.devices(configuration, now)
         .map(ParsedDevice::device)
-        .map(
-            device ->
-                device
-                    .options()
-                    .timeout(action, clusterTimeout)
-                    .multipliedBy(2)
-                    .plus(device.options().delay().longest()))
+        .map(device ->
+            device
+                .options()
+                .timeout(action, clusterTimeout)
+                .multipliedBy(2)
+                .plus(device.options().delay().longest()))
         .reduce(clusterTimeout.plusMillis(assignment.delayMs()), Duration::plus);
   }
 

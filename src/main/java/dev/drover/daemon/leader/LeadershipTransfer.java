@@ -175,11 +175,10 @@ public final class LeadershipTransfer {
     var unused =
         replica
             .transferLeadership(successors())
-            .exceptionally(
-                problem -> {
-                  context.loop().execute(() -> transferFailed(leader, problem));
-                  return null;
-                });
+            .exceptionally(problem -> {
+              context.loop().execute(() -> transferFailed(leader, problem));
+              return null;
+            });
   }
 
   /**
@@ -199,11 +198,10 @@ public final class LeadershipTransfer {
     context.logger().log(context.node() + " transfers leadership before it restarts");
     return replica
         .transferLeadership(successors)
-        .exceptionally(
-            problem -> {
-              context.loop().execute(() -> transferFailed(leader, problem));
-              return null;
-            });
+        .exceptionally(problem -> {
+          context.loop().execute(() -> transferFailed(leader, problem));
+          return null;
+        });
   }
 
   private void transferFailed(ActiveLeader leader, Throwable problem) {

@@ -194,12 +194,9 @@ public final class NodeListUpdater {
     if (replica.hasVote(node)) {
       return findQuorumProblem(leader, node)
           .map(NodeListUpdater::waitForVoters)
-          .orElseGet(
-              () ->
-                  new Step(
-                      "the removal of its vote",
-                      Remedy.NONE,
-                      () -> removeVote(leader, replica, node)));
+          .orElseGet(() ->
+              new Step(
+                  "the removal of its vote", Remedy.NONE, () -> removeVote(leader, replica, node)));
     }
     if (leader.runningFencing().keySet().stream()
         .anyMatch(fencing -> fencing.target().equals(node))) {
@@ -227,12 +224,11 @@ public final class NodeListUpdater {
    * The node's shutdown or fencing must be committed first, because it may know of nothing else.
    */
   private void removeVote(ActiveLeader leader, RaftReplica replica, String node) {
-    leader.whenCommitted(
-        isCommitted -> {
-          if (isCommitted && mayRemoveVote(replica, node)) {
-            requestVoteRemoval(replica, node);
-          }
-        });
+    leader.whenCommitted(isCommitted -> {
+      if (isCommitted && mayRemoveVote(replica, node)) {
+        requestVoteRemoval(replica, node);
+      }
+    });
   }
 
   private boolean isTrustedWithSignatures(String node) {
@@ -323,10 +319,9 @@ public final class NodeListUpdater {
   public static boolean runsNothing(ClusterState state, String node) {
     Optional<NodeState> status = state.status().findNode(node);
     return status
-            .filter(
-                known ->
-                    (known.wentOffline() && !known.hasLeftWithRunningResources())
-                        || wasLostAfterItsStops(known))
+            .filter(known ->
+                (known.wentOffline() && !known.hasLeftWithRunningResources())
+                    || wasLostAfterItsStops(known))
             .filter(known -> known.activeOrClaimedResources(state.configuration()).isEmpty())
             .isPresent()
         || (state.configuration().findNode(node).isEmpty()
@@ -393,27 +388,24 @@ public final class NodeListUpdater {
           }
           respond.accept(response);
         };
-    leader.whenCommitted(
-        isCommitted -> {
-          RaftReplica replica = log.replica();
-          if (!isCommitted || replica == null || leadershipManager.activeLeader() != leader) {
-            finish.accept(toResponse(null));
-            return;
-          }
-          LogEntry entry =
-              new LogEntry.NodeListChange(
-                  expectedVersion, next, event, context.currentTimeMillis());
-          appendEntry(replica, entry, finish);
-        });
+    leader.whenCommitted(isCommitted -> {
+      RaftReplica replica = log.replica();
+      if (!isCommitted || replica == null || leadershipManager.activeLeader() != leader) {
+        finish.accept(toResponse(null));
+        return;
+      }
+      LogEntry entry =
+          new LogEntry.NodeListChange(expectedVersion, next, event, context.currentTimeMillis());
+      appendEntry(replica, entry, finish);
+    });
   }
 
   private void appendEntry(RaftReplica replica, LogEntry entry, Consumer<CommandResponse> finish) {
     var unused =
         replica
             .append(MessageCodec.encode(entry))
-            .whenComplete(
-                (result, problem) ->
-                    context.loop().execute(() -> finish.accept(toResponse(result))));
+            .whenComplete((result, problem) ->
+                context.loop().execute(() -> finish.accept(toResponse(result))));
   }
 
   private static CommandResponse toResponse(@Nullable AppendResult result) {

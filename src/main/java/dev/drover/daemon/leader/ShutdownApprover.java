@@ -119,11 +119,10 @@ final class ShutdownApprover {
   private void stopLeaderLast() {
     if (isLeaderStopped && membersBeingRemoved.isEmpty()) {
       waitingNodes.removeIf(this::hasRestarted);
-      waitingNodes.forEach(
-          node ->
-              dependencies
-                  .messageSender()
-                  .send(node, new ClusterMessage.ShutdownConfirmation(node, false)));
+      waitingNodes.forEach(node ->
+          dependencies
+              .messageSender()
+              .send(node, new ClusterMessage.ShutdownConfirmation(node, false)));
       waitingNodes.clear();
       dependencies
           .messageSender()

@@ -160,19 +160,15 @@ public final class StateReplicator {
     // The log may report commits on several threads, but messages must keep their order.
     var unused =
         CompletableFuture.allOf(appends.toArray(new CompletableFuture<?>[0]))
-            .whenComplete(
-                (done, problem) ->
-                    earlier.thenAccept(
-                        areEarlierCommitted ->
-                            loop.execute(
-                                () -> {
-                                  try {
-                                    appendsEnded(
-                                        state.status(), results, actions, eventLines, problem);
-                                  } finally {
-                                    committed.complete(areEarlierCommitted && problem == null);
-                                  }
-                                })));
+            .whenComplete((done, problem) ->
+                earlier.thenAccept(areEarlierCommitted ->
+                    loop.execute(() -> {
+                      try {
+                        appendsEnded(state.status(), results, actions, eventLines, problem);
+                      } finally {
+                        committed.complete(areEarlierCommitted && problem == null);
+                      }
+                    })));
   }
 
   /**

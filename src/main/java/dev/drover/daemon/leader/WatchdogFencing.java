@@ -180,22 +180,19 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
         dependencies
             .deviceLookup()
             .hasDeviceFor(assignment, clusterController.state())
-            .thenAccept(
-                hasDevice ->
-                    dependencies
-                        .loop()
-                        .execute(
-                            () -> {
-                              if (!awaitedLookups.remove(assignment)) {
-                                return;
-                              }
-                              if (hasDevice && !isClosed) {
-                                deviceFencing.accept(assignment);
-                              } else {
-                                waitForReset(
-                                    assignment, "no fencing device for " + assignment.target());
-                              }
-                            }));
+            .thenAccept(hasDevice ->
+                dependencies
+                    .loop()
+                    .execute(() -> {
+                      if (!awaitedLookups.remove(assignment)) {
+                        return;
+                      }
+                      if (hasDevice && !isClosed) {
+                        deviceFencing.accept(assignment);
+                      } else {
+                        waitForReset(assignment, "no fencing device for " + assignment.target());
+                      }
+                    }));
   }
 
   /**

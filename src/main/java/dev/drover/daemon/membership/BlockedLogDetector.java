@@ -51,10 +51,8 @@ public final class BlockedLogDetector {
     Set<String> votersWithLog =
         context.site().members().stream()
             .map(member -> member.name())
-            .filter(
-                name ->
-                    name.equals(context.node())
-                        || !membership.voters().reachableTime(name).isZero())
+            .filter(name ->
+                name.equals(context.node()) || !membership.voters().reachableTime(name).isZero())
             .filter(name -> !votersWithoutLog.containsKey(name))
             .collect(Collectors.toSet());
     return votersWithoutLog.values().stream()

@@ -231,11 +231,10 @@ public final class FailureDetector {
         };
     var unused =
         probe
-            .exceptionally(
-                error -> {
-                  daemonLogger.logInternalError(error);
-                  return Result.NO_ANSWER;
-                })
+            .exceptionally(error -> {
+              daemonLogger.logInternalError(error);
+              return Result.NO_ANSWER;
+            })
             .thenAccept(result -> loop.execute(() -> handleIfRecent.accept(result)));
   }
 
@@ -338,11 +337,10 @@ public final class FailureDetector {
     return site.get()
         .member(node)
         .map(SiteConfiguration.Member::addresses)
-        .orElseGet(
-            () ->
-                lastHosts.getOrDefault(node, Set.of()).stream()
-                    .map(host -> new Address(host, SiteConfiguration.DEFAULT_PORT))
-                    .toList());
+        .orElseGet(() ->
+            lastHosts.getOrDefault(node, Set.of()).stream()
+                .map(host -> new Address(host, SiteConfiguration.DEFAULT_PORT))
+                .toList());
   }
 
   public void close() {

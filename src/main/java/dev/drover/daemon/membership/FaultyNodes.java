@@ -145,10 +145,8 @@ public final class FaultyNodes {
   void update(Predicate<String> isBlocked) {
     nodes
         .keySet()
-        .removeIf(
-            peer ->
-                context.site().nodeList().wasRemoved(peer.name())
-                    && node(peer).reachableSince == null);
+        .removeIf(peer ->
+            context.site().nodeList().wasRemoved(peer.name()) && node(peer).reachableSince == null);
     for (PeerIdentity peer : List.copyOf(nodes.keySet())) {
       Node node = node(peer);
       boolean wasFaulty = node.isFaulty;
@@ -169,11 +167,10 @@ public final class FaultyNodes {
   /** Returns whether the daemon of a node has sent a message since it last connected. */
   boolean hasStarted(String name) {
     return nodes.entrySet().stream()
-        .anyMatch(
-            each ->
-                each.getKey().name().equals(name)
-                    && each.getValue().disconnectedAt == null
-                    && !each.getValue().daemonId.isEmpty());
+        .anyMatch(each ->
+            each.getKey().name().equals(name)
+                && each.getValue().disconnectedAt == null
+                && !each.getValue().daemonId.isEmpty());
   }
 
   /** Returns whether a node has no time to return, and its reports do not count. */
@@ -186,11 +183,10 @@ public final class FaultyNodes {
   public List<String> restartingNodes() {
     Instant since = context.monotonicClock().instant().minus(RESTART_REPORT_TIME);
     return nodes.entrySet().stream()
-        .filter(
-            each ->
-                (isInRestartLoop(each.getValue()) && each.getValue().startedAt.isAfter(since))
-                    || each.getValue().restarts.stream().filter(since::isBefore).count()
-                        >= MAX_RESTARTS)
+        .filter(each ->
+            (isInRestartLoop(each.getValue()) && each.getValue().startedAt.isAfter(since))
+                || each.getValue().restarts.stream().filter(since::isBefore).count()
+                    >= MAX_RESTARTS)
         .map(each -> each.getKey().name())
         .toList();
   }

@@ -202,11 +202,8 @@ public final class HealthExchange implements HealthReports, AutoCloseable {
       context.logger().log("the disk works again");
     }
     hadProblem = problem != null;
-    faultyNodes.update(
-        name ->
-            mayBlameOthers()
-                && reports.containsKey(name)
-                && reports.get(name).health().isBlocked());
+    faultyNodes.update(name ->
+        mayBlameOthers() && reports.containsKey(name) && reports.get(name).health().isBlocked());
   }
 
   private void updateView() {

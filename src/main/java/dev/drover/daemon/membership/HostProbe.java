@@ -37,12 +37,11 @@ public interface HostProbe {
     CompletableFuture<Boolean> isReachable = CompletableFuture.completedFuture(false);
     for (Address address : addresses) {
       isReachable =
-          isReachable.thenCompose(
-              found ->
-                  found
-                      ? CompletableFuture.completedFuture(true)
-                      : probe(address, Duration.ofMillis(500))
-                          .thenApply(result -> result != Result.NO_ANSWER));
+          isReachable.thenCompose(found ->
+              found
+                  ? CompletableFuture.completedFuture(true)
+                  : probe(address, Duration.ofMillis(500))
+                      .thenApply(result -> result != Result.NO_ANSWER));
     }
     return isReachable;
   }

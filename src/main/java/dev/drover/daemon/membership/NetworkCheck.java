@@ -71,18 +71,17 @@ public final class NetworkCheck {
     if (!hasAddresses()) {
       task.run();
     } else if (isWanted.getAsBoolean()) {
-      check(
-          isReachable -> {
-            if (isReachable && !wasWithoutNetwork) {
-              task.run();
-            } else {
-              context
-                  .loop()
-                  .schedule(
-                      isReachable ? reconnectTime : RETRY_INTERVAL,
-                      () -> runWhenReachable(isWanted, task, !isReachable));
-            }
-          });
+      check(isReachable -> {
+        if (isReachable && !wasWithoutNetwork) {
+          task.run();
+        } else {
+          context
+              .loop()
+              .schedule(
+                  isReachable ? reconnectTime : RETRY_INTERVAL,
+                  () -> runWhenReachable(isWanted, task, !isReachable));
+        }
+      });
     }
   }
 }

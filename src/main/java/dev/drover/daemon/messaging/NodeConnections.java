@@ -117,18 +117,16 @@ public final class NodeConnections implements ConnectionListener {
         .flatMap(List::stream)
         .filter(connection -> connection.id().equals(id))
         .findFirst()
-        .ifPresent(
-            connection -> {
-              linkStates.heartbeatsChanged(connection, isUp);
-              if (!isUp) {
-                daemonLogger.warn(
-                    "the connection with %s at %s is closed: no heartbeat arrived"
-                        .formatted(
-                            connection.peer().uri(),
-                            LinkStates.format(connection.listenAddress())));
-                connection.close();
-              }
-            });
+        .ifPresent(connection -> {
+          linkStates.heartbeatsChanged(connection, isUp);
+          if (!isUp) {
+            daemonLogger.warn(
+                "the connection with %s at %s is closed: no heartbeat arrived"
+                    .formatted(
+                        connection.peer().uri(), LinkStates.format(connection.listenAddress())));
+            connection.close();
+          }
+        });
   }
 
   /**
@@ -174,11 +172,10 @@ public final class NodeConnections implements ConnectionListener {
   @Override
   public void opened(Connection connection) {
     open.add(connection);
-    loop.execute(
-        () -> {
-          connections.computeIfAbsent(connection.peer(), peer -> new ArrayList<>()).add(connection);
-          listener.connected(connection.peer(), connection.remoteHost());
-        });
+    loop.execute(() -> {
+      connections.computeIfAbsent(connection.peer(), peer -> new ArrayList<>()).add(connection);
+      listener.connected(connection.peer(), connection.remoteHost());
+    });
   }
 
   @Override
@@ -208,11 +205,10 @@ public final class NodeConnections implements ConnectionListener {
     // Safety: a grant of the vote is handled before its sender's next connection, because both pass
     // through this queue. A reboot erases the sender's promise, so it must not get the status of
     // the old log while its grant can still be used.
-    loop.execute(
-        () -> {
-          flowControl.handled(size);
-          listener.messageReceived(connection.peer(), connection, message);
-        });
+    loop.execute(() -> {
+      flowControl.handled(size);
+      listener.messageReceived(connection.peer(), connection, message);
+    });
   }
 
   private void warnOnLoop(String line) {
@@ -233,17 +229,16 @@ public final class NodeConnections implements ConnectionListener {
           "%s: %s (%s)"
               .formatted(connection.peer().uri(), disconnection.reason(), disconnection.detail()));
     }
-    loop.execute(
-        () -> {
-          List<Connection> remaining = connections.get(connection.peer());
-          if (remaining != null && remaining.remove(connection)) {
-            if (remaining.isEmpty()) {
-              connections.remove(connection.peer());
-            }
-            listener.disconnected(
-                connection.peer(), disconnection.reason() == DisconnectReason.CLOSED_BY_REMOTE);
-          }
-        });
+    loop.execute(() -> {
+      List<Connection> remaining = connections.get(connection.peer());
+      if (remaining != null && remaining.remove(connection)) {
+        if (remaining.isEmpty()) {
+          connections.remove(connection.peer());
+        }
+        listener.disconnected(
+            connection.peer(), disconnection.reason() == DisconnectReason.CLOSED_BY_REMOTE);
+      }
+    });
   }
 
   @Override

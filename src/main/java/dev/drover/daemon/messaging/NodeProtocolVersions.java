@@ -97,14 +97,12 @@ public final class NodeProtocolVersions {
   public List<ClusterProblem> findUnsupported(List<String> nodes) {
     return nodes.stream()
         .filter(this::isUnsupported)
-        .map(
-            node ->
-                ClusterProblem.error(
-                    ProblemId.NODE_UNSUPPORTED,
-                    node,
-                    describeUnsupported(node)
-                        + ". It can run a service twice, and changes are refused",
-                    RemedyKind.UPGRADE_NODE.of(node)))
+        .map(node ->
+            ClusterProblem.error(
+                ProblemId.NODE_UNSUPPORTED,
+                node,
+                describeUnsupported(node) + ". It can run a service twice, and changes are refused",
+                RemedyKind.UPGRADE_NODE.of(node)))
         .toList();
   }
 

@@ -177,21 +177,15 @@ final class ClusterMetrics {
         continue;
       }
       attributesOf(node.name(), state)
-          .forEach(
-              (name, value) -> {
-                if (HIDDEN_ATTRIBUTES.stream().noneMatch(name::startsWith)
-                    && !Secrets.isSecretName(name)) {
-                  values.put(
-                      Tags.of(
-                          "node",
-                          node.name(),
-                          "name",
-                          name,
-                          "value",
-                          Secrets.maskValue(name, value)),
-                      1.0);
-                }
-              });
+          .forEach((name, value) -> {
+            if (HIDDEN_ATTRIBUTES.stream().noneMatch(name::startsWith)
+                && !Secrets.isSecretName(name)) {
+              values.put(
+                  Tags.of(
+                      "node", node.name(), "name", name, "value", Secrets.maskValue(name, value)),
+                  1.0);
+            }
+          });
     }
     set(
         "ha_cluster_pacemaker_node_attributes",
@@ -348,14 +342,12 @@ final class ClusterMetrics {
     Map<Tags, Double> links = new LinkedHashMap<>();
     observation
         .expectedNodes()
-        .forEach(
-            node ->
-                node.links()
-                    .forEach(
-                        link ->
-                            links.put(
-                                Tags.of("node", node.name(), "address", link.address()),
-                                toNumber(link.isUp()))));
+        .forEach(node ->
+            node.links()
+                .forEach(link ->
+                    links.put(
+                        Tags.of("node", node.name(), "address", link.address()),
+                        toNumber(link.isUp()))));
     set("drover_link_up", "1 if heartbeats of another node arrive over a link", links);
     set(
         "ha_cluster_corosync_ring_errors",
@@ -369,9 +361,8 @@ final class ClusterMetrics {
   private void setUnhealthyResources(ClusterObservation observation) {
     Map<Tags, Double> values = new LinkedHashMap<>();
     ServiceHealth.findFailures(observation)
-        .forEach(
-            (name, failures) ->
-                values.put(Tags.of("resource", name), toNumber(!failures.isEmpty())));
+        .forEach((name, failures) ->
+            values.put(Tags.of("resource", name), toNumber(!failures.isEmpty())));
     set(
         "drover_resource_unhealthy",
         "Whether the health checks of a resource have failed, and have not passed since",

@@ -113,16 +113,15 @@ public final class MonitoringServer {
     Optional<NodeHealth> current = health.read();
     boolean isGood = current.filter(NodeHealth::isGood).isPresent();
     String text =
-        JsonObjectWriter.toJsonWithInlineLists(
-            json -> {
-              json.writeText("status", isGood ? "ok" : "failing");
-              json.writeText("node", context.node());
-              json.writeText("role", context.site().role().text());
-              json.writeBoolean("responds", current.isPresent());
-              if (current.isPresent()) {
-                write(current.get(), json);
-              }
-            });
+        JsonObjectWriter.toJsonWithInlineLists(json -> {
+          json.writeText("status", isGood ? "ok" : "failing");
+          json.writeText("node", context.node());
+          json.writeText("role", context.site().role().text());
+          json.writeBoolean("responds", current.isPresent());
+          if (current.isPresent()) {
+            write(current.get(), json);
+          }
+        });
     return new Response(isGood ? OK : UNAVAILABLE, "application/json", text);
   }
 

@@ -119,15 +119,14 @@ final class NodeMetrics {
   private void registerHeartbeatLosses(DaemonStatistics statistics, SiteConfiguration site) {
     site.nodeList().names().stream()
         .filter(node -> !node.equals(site.node()) && countedNodes.add(node))
-        .forEach(
-            node ->
-                FunctionCounter.builder(
-                        "drover_heartbeats_lost",
-                        statistics,
-                        counted -> counted.heartbeatLossCount(node))
-                    .description("How often the heartbeats of a node have stopped arriving here")
-                    .tag("node", node)
-                    .register(registry));
+        .forEach(node ->
+            FunctionCounter.builder(
+                    "drover_heartbeats_lost",
+                    statistics,
+                    counted -> counted.heartbeatLossCount(node))
+                .description("How often the heartbeats of a node have stopped arriving here")
+                .tag("node", node)
+                .register(registry));
   }
 
   /**

@@ -81,11 +81,10 @@ final class ClientNetworkSensor {
         .filter(name -> carriers.get(name) == Carrier.MISSING)
         .filter(serviceInterfaces::hasBeenUsed)
         .findFirst()
-        .or(
-            () ->
-                proven.stream().allMatch(ReachAddress::fails)
-                    ? proven.stream().map(ReachAddress::interfaceWithoutCarrier).findFirst()
-                    : Optional.empty());
+        .or(() ->
+            proven.stream().allMatch(ReachAddress::fails)
+                ? proven.stream().map(ReachAddress::interfaceWithoutCarrier).findFirst()
+                : Optional.empty());
   }
 
   private List<ReachAddress> provenAddresses() {

@@ -154,13 +154,12 @@ public final class ElectingMajority {
             .minus(context.site().electionTimeout().max().multipliedBy(2));
     answers.values().removeIf(answer -> answer.askedAt().isBefore(oldest));
     Set<String> electing = new HashSet<>(Set.of(context.node()));
-    answers.forEach(
-        (voter, answer) -> {
-          String leader = answer.leader();
-          if (leader.isEmpty() || leader.equals(context.node()) || answers.containsKey(leader)) {
-            electing.add(voter);
-          }
-        });
+    answers.forEach((voter, answer) -> {
+      String leader = answer.leader();
+      if (leader.isEmpty() || leader.equals(context.node()) || answers.containsKey(leader)) {
+        electing.add(voter);
+      }
+    });
     electing.removeIf(voter -> !canVote(voter));
     return hasTimeLeft() && membership.voters().isMajority(electing);
   }

@@ -97,11 +97,10 @@ public final class LocalController implements ActionDispatcher {
         .filter(other -> !other.name().equals(node) && (other.belongsToCluster() || !isOnline))
         .filter(other -> !machines.containsKey(other.name()))
         .map(other -> draft.node(other.name()))
-        .forEach(
-            other -> {
-              other.markLost();
-              forgetDepartures(other, draft.node(node), machines);
-            });
+        .forEach(other -> {
+          other.markLost();
+          forgetDepartures(other, draft.node(node), machines);
+        });
     return draft.toState();
   }
 

@@ -111,15 +111,14 @@ final class LogSwitch {
   }
 
   private void run(Callable<LogIdentity> change, Function<String, PairEvent> failure) {
-    blockingTasks.execute(
-        () -> {
-          try {
-            change.call();
-          } catch (Exception | Error e) {
-            PairEvent event = failure.apply("this member cannot continue alone: " + e.getMessage());
-            context.loop().execute(() -> events.accept(event));
-          }
-        });
+    blockingTasks.execute(() -> {
+      try {
+        change.call();
+      } catch (Exception | Error e) {
+        PairEvent event = failure.apply("this member cannot continue alone: " + e.getMessage());
+        context.loop().execute(() -> events.accept(event));
+      }
+    });
   }
 
   void close() {

@@ -86,15 +86,14 @@ final class LoneStarter {
     networkCheck.checkListener(
         addresses,
         listens ->
-            networkCheck.check(
-                hasNetwork ->
-                    events.accept(
-                        new PairEvent.LookedFor(
-                            member,
-                            !listens && member.equals(findDispensableMember()),
-                            membership.lossConfirmation().hadTimeToConnect(member),
-                            hasNetwork,
-                            context.monotonicClock().instant()))));
+            networkCheck.check(hasNetwork ->
+                events.accept(
+                    new PairEvent.LookedFor(
+                        member,
+                        !listens && member.equals(findDispensableMember()),
+                        membership.lossConfirmation().hadTimeToConnect(member),
+                        hasNetwork,
+                        context.monotonicClock().instant()))));
   }
 
   void openLog(String member) {

@@ -103,16 +103,15 @@ final class OwnRestart {
     Duration limit = membership.nodeTimeout().get().plus(DETECTION_TIME);
     return context
         .loop()
-        .waitUntil(
-            () -> {
-              Duration waited = Duration.between(announcedAt, context.monotonicClock().instant());
-              // The silence is zero once the last connection has closed.
-              Duration silence = timeSinceHeartbeat.apply(peer);
-              boolean isContactInDoubt =
-                  membership.reachableNodes().contains(partner)
-                      && waited.compareTo(limit) < 0
-                      && (silence.isZero() || silence.compareTo(waited.minus(ROUND_TRIP)) > 0);
-              return !isContactInDoubt && !failover.isRacing();
-            });
+        .waitUntil(() -> {
+          Duration waited = Duration.between(announcedAt, context.monotonicClock().instant());
+          // The silence is zero once the last connection has closed.
+          Duration silence = timeSinceHeartbeat.apply(peer);
+          boolean isContactInDoubt =
+              membership.reachableNodes().contains(partner)
+                  && waited.compareTo(limit) < 0
+                  && (silence.isZero() || silence.compareTo(waited.minus(ROUND_TRIP)) > 0);
+          return !isContactInDoubt && !failover.isRacing();
+        });
   }
 }

@@ -68,13 +68,12 @@ public final class SlotAgreement {
   private void recordMeasurements(ActiveLeader leader, List<String> members) {
     fencingService
         .takeMeasurements()
-        .forEach(
-            (node, times) -> {
-              if (members.contains(node)) {
-                MeasuredTimes all = slots(leader, members).timesOf(node).with(times);
-                change(leader, status -> status.node(node).set(MeasuredTimes.FLAG, all));
-              }
-            });
+        .forEach((node, times) -> {
+          if (members.contains(node)) {
+            MeasuredTimes all = slots(leader, members).timesOf(node).with(times);
+            change(leader, status -> status.node(node).set(MeasuredTimes.FLAG, all));
+          }
+        });
   }
 
   private void step(ActiveLeader leader, List<String> members, ExecutionPolicy policy) {
@@ -116,13 +115,12 @@ public final class SlotAgreement {
     SlotPlan value = plan.hasSlots() ? plan : null;
     change(leader, status -> nodes.forEach(node -> status.node(node).set(SlotPlan.FLAG, value)));
     waitingLeader = leader;
-    leader.whenCommitted(
-        isCommitted -> {
-          if (isCommitted && waitingLeader == leader) {
-            waitingLeader = null;
-            context.loop().execute(this::checkIfBetweenPlans);
-          }
-        });
+    leader.whenCommitted(isCommitted -> {
+      if (isCommitted && waitingLeader == leader) {
+        waitingLeader = null;
+        context.loop().execute(this::checkIfBetweenPlans);
+      }
+    });
   }
 
   private boolean isMember(NodeState node) {

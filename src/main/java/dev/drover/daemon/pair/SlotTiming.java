@@ -114,11 +114,10 @@ final class SlotTiming implements FencingTiming, SlotGate.Surroundings {
     if (!isEnded && sources.networkCheck().hasAddresses()) {
       sources
           .networkCheck()
-          .check(
-              isReachable -> {
-                hasNetwork = isReachable;
-                context.loop().schedule(NETWORK_CHECK_INTERVAL, this::checkNetwork);
-              });
+          .check(isReachable -> {
+            hasNetwork = isReachable;
+            context.loop().schedule(NETWORK_CHECK_INTERVAL, this::checkNetwork);
+          });
     }
   }
 

@@ -57,11 +57,8 @@ final class TurnTiming implements FencingTiming {
 
   private FencingAssignment withCommittedDelay(FencingAssignment planned) {
     return findCommittedDelay(planned.target())
-        .map(
-            committed ->
-                planned
-                    .postponedTo(committed.delay())
-                    .withSkippableDelay(committed.skippableDelay()))
+        .map(committed ->
+            planned.postponedTo(committed.delay()).withSkippableDelay(committed.skippableDelay()))
         .orElse(planned);
   }
 

@@ -252,17 +252,16 @@ public final class TwoMemberFailover implements PairFailover {
       return false;
     }
     long stateNumber = member.stateNumber();
-    networkCheck.check(
-        hasNetwork ->
-            handle(
-                new PairEvent.RivalFailed(
-                    peer,
-                    peerEpoch,
-                    failure,
-                    stateNumber,
-                    hasNetwork,
-                    mayOvertake(),
-                    context.monotonicClock().instant())));
+    networkCheck.check(hasNetwork ->
+        handle(
+            new PairEvent.RivalFailed(
+                peer,
+                peerEpoch,
+                failure,
+                stateNumber,
+                hasNetwork,
+                mayOvertake(),
+                context.monotonicClock().instant())));
     return true;
   }
 

@@ -181,14 +181,11 @@ final class TwoMemberFencing {
             (certainty, reason) ->
                 context
                     .loop()
-                    .execute(
-                        () ->
-                            fencingEnded(
-                                details.action(),
-                                certainty,
-                                certainty == Certainty.FAILED
-                                    ? reason + watchdogProblem
-                                    : reason)));
+                    .execute(() ->
+                        fencingEnded(
+                            details.action(),
+                            certainty,
+                            certainty == Certainty.FAILED ? reason + watchdogProblem : reason)));
     notePeerThatCannotFence(wait, decision);
   }
 
@@ -203,10 +200,9 @@ final class TwoMemberFencing {
         known
             .status()
             .findNode(peer)
-            .filter(
-                node ->
-                    KnownFencingFaults.prevent(
-                        node, context.node(), known, decision.executionPolicy(), now))
+            .filter(node ->
+                KnownFencingFaults.prevent(
+                    node, context.node(), known, decision.executionPolicy(), now))
             .isPresent();
     if (cannotFence && !wait.isZero()) {
       context

@@ -247,15 +247,14 @@ public final class ClusterRules {
     context
         .machine()
         .newThread("rules")
-        .execute(
-            () -> {
-              try {
-                TransitionPlanner planner = plannerLoader.loadAccepted(files);
-                context.loop().execute(() -> onLoaded.accept(planner));
-              } catch (RuntimeException | StackOverflowError error) {
-                context.loop().execute(() -> onError.accept(error));
-              }
-            });
+        .execute(() -> {
+          try {
+            TransitionPlanner planner = plannerLoader.loadAccepted(files);
+            context.loop().execute(() -> onLoaded.accept(planner));
+          } catch (RuntimeException | StackOverflowError error) {
+            context.loop().execute(() -> onError.accept(error));
+          }
+        });
   }
 
   /**

@@ -162,10 +162,9 @@ public final class RulesComparison {
     Map<Wait, Wait> waits = new LinkedHashMap<>();
     forecast.decisions().stream()
         .flatMap(decision -> decision.executionPolicy().timedWaits().waits().stream())
-        .forEach(
-            wait ->
-                waits.putIfAbsent(
-                    new Wait(wait.resource(), wait.node(), Instant.EPOCH, wait.reason()), wait));
+        .forEach(wait ->
+            waits.putIfAbsent(
+                new Wait(wait.resource(), wait.node(), Instant.EPOCH, wait.reason()), wait));
     return waits.values();
   }
 

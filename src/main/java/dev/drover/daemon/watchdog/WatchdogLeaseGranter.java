@@ -124,12 +124,11 @@ public final class WatchdogLeaseGranter {
 
   private boolean hasMajority() {
     Set<String> followers = new HashSet<>();
-    followedGrants.forEach(
-        (member, sentAt) -> {
-          if (leaseClock.isNotOlderThan(MAX_STALE_LEADERSHIP, sentAt)) {
-            followers.add(member);
-          }
-        });
+    followedGrants.forEach((member, sentAt) -> {
+      if (leaseClock.isNotOlderThan(MAX_STALE_LEADERSHIP, sentAt)) {
+        followers.add(member);
+      }
+    });
     followers.remove(node);
     if (leader.isLeader()) {
       followers.add(node);

@@ -132,10 +132,9 @@ public record CheckTrial(
       CheckConfig check, CheckReading reading, String response) {
     return Optional.ofNullable(reading.value())
         .map(BigDecimal::toPlainString)
-        .or(
-            () ->
-                Optional.ofNullable(check.valuePointer())
-                    .flatMap(pointer -> JsonValues.find(response, pointer)));
+        .or(() ->
+            Optional.ofNullable(check.valuePointer())
+                .flatMap(pointer -> JsonValues.find(response, pointer)));
   }
 
   /** Masks more than it shows, so that no secret is cut in half. */

@@ -56,11 +56,10 @@ final class ContainerEngine {
   CompletableFuture<String> outputOf(List<String> command, Duration timeout) {
     CompletableFuture<ProgramResult> ended = new CompletableFuture<>();
     run(Path.of(command.get(0)), command.subList(1, command.size()), timeout, ended::complete);
-    return ended.thenCompose(
-        result ->
-            result.endKind() == ProgramResult.EndKind.EXITED && result.exitCode() == 0
-                ? CompletableFuture.completedFuture(result.output())
-                : CompletableFuture.failedFuture(new IOException(command.get(0) + " has failed")));
+    return ended.thenCompose(result ->
+        result.endKind() == ProgramResult.EndKind.EXITED && result.exitCode() == 0
+            ? CompletableFuture.completedFuture(result.output())
+            : CompletableFuture.failedFuture(new IOException(command.get(0) + " has failed")));
   }
 
   /** Lists the searched directories for an error message. */

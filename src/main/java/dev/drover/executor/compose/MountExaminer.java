@@ -112,11 +112,10 @@ public final class MountExaminer {
     MountLines lines = new MountLines(new ProjectFiles(project).all());
     return ExaminationResult.ofNotices(
         dependent.stream()
-            .map(
-                each ->
-                    "%s (%s)"
-                        .formatted(
-                            describe(each, used), lines.locate(each.owner(), restOf(each, mark))))
+            .map(each ->
+                "%s (%s)"
+                    .formatted(
+                        describe(each, used), lines.locate(each.owner(), restOf(each, mark))))
             .toList());
   }
 

@@ -62,15 +62,13 @@ final class ProjectStart {
     var unused =
         removal
             .remove(namesWithPolicy(containers))
-            .whenComplete(
-                (done, failure) -> {
-                  if (failure == null) {
-                    next.run();
-                  } else {
-                    failForPolicy(
-                        Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
-                  }
-                });
+            .whenComplete((done, failure) -> {
+              if (failure == null) {
+                next.run();
+              } else {
+                failForPolicy(Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
+              }
+            });
   }
 
   private static List<String> namesWithPolicy(List<ComposeContainer> containers) {

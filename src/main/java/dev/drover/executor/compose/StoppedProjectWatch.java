@@ -51,14 +51,13 @@ public final class StoppedProjectWatch implements AutoCloseable {
     var unused =
         agent
             .isActive(call)
-            .thenAccept(
-                isActive -> {
-                  if (!isActive) {
-                    askLater(call, isCancelled, whenStarted);
-                  } else if (!isCancelled.get()) {
-                    whenStarted.run();
-                  }
-                });
+            .thenAccept(isActive -> {
+              if (!isActive) {
+                askLater(call, isCancelled, whenStarted);
+              } else if (!isCancelled.get()) {
+                whenStarted.run();
+              }
+            });
   }
 
   @Override

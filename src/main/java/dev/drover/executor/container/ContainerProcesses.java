@@ -24,11 +24,10 @@ public final class ContainerProcesses {
   /** Returns the ids of the processes whose programs begin with one of some names. */
   public static Stream<Long> find(List<String> programs) {
     return ProcessHandle.allProcesses()
-        .filter(
-            process ->
-                process.info().command().stream()
-                    .map(command -> Path.of(command).getFileName().toString())
-                    .anyMatch(program -> programs.stream().anyMatch(program::startsWith)))
+        .filter(process ->
+            process.info().command().stream()
+                .map(command -> Path.of(command).getFileName().toString())
+                .anyMatch(program -> programs.stream().anyMatch(program::startsWith)))
         .map(ProcessHandle::pid);
   }
 }

@@ -93,9 +93,8 @@ public final class ContainerSearch {
     List<String> filters = earlier.stream().map(each -> "--filter=name=" + each.name()).toList();
     List<String> list = concat(client.engine(), List.of("ps", "--all", "--quiet"));
     return describe(client, concat(list, filters), timeout)
-        .thenApply(
-            all ->
-                all.stream().filter(each -> earlier.stream().anyMatch(each::hasSameName)).toList());
+        .thenApply(all ->
+            all.stream().filter(each -> earlier.stream().anyMatch(each::hasSameName)).toList());
   }
 
   private CompletableFuture<List<Container>> describe(
@@ -148,16 +147,13 @@ public final class ContainerSearch {
     }
     return commands
         .run(listCommand(client), timeout)
-        .thenCompose(
-            ids ->
-                inspect(
-                    client, ids.strip().lines().toList(), Container.FORMAT_WITHOUT_POLICY, timeout))
-        .thenApply(
-            containers ->
-                containers.stream()
-                    .filter(container -> client.selector().matches(container, since))
-                    .map(each -> new Leftover(client, each, isDisposable(client, each)))
-                    .filter(leftover -> leftover.isActive() || leftover.isDisposable));
+        .thenCompose(ids ->
+            inspect(client, ids.strip().lines().toList(), Container.FORMAT_WITHOUT_POLICY, timeout))
+        .thenApply(containers ->
+            containers.stream()
+                .filter(container -> client.selector().matches(container, since))
+                .map(each -> new Leftover(client, each, isDisposable(client, each)))
+                .filter(leftover -> leftover.isActive() || leftover.isDisposable));
   }
 
   /** An older container of that name was not created by the client, and may contain data. */

@@ -146,13 +146,12 @@ final class EngineCommand {
       return List.of(new ContainerLaunch(creator, project, List.of(), policy));
     }
     return toClients().stream()
-        .map(
-            client ->
-                new ContainerLaunch(
-                    client,
-                    project,
-                    create,
-                    hasRestartOption ? Policy.FROM_OPTION : policyOf(client, followsChange)))
+        .map(client ->
+            new ContainerLaunch(
+                client,
+                project,
+                create,
+                hasRestartOption ? Policy.FROM_OPTION : policyOf(client, followsChange)))
         .toList();
   }
 

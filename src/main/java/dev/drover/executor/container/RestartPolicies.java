@@ -60,11 +60,10 @@ public final class RestartPolicies {
         .run(
             concat(engine, List.of("ps", "-aq", "--filter=label=com.docker.compose.project")),
             timeout)
-        .thenCompose(
-            ids ->
-                ids.isBlank()
-                    ? completedFuture("")
-                    : commands.run(concat(inspect, ids.strip().lines().toList()), timeout))
+        .thenCompose(ids ->
+            ids.isBlank()
+                ? completedFuture("")
+                : commands.run(concat(inspect, ids.strip().lines().toList()), timeout))
         .thenApply(output -> output.lines().anyMatch(line -> mayBeRestartedAndOwn(line, command)));
   }
 

@@ -257,15 +257,13 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
     return ExaminationResult.of(
         references.entrySet().stream()
             .filter(each -> !SecretFiles.isReadable(each.getValue()))
-            .map(
-                each ->
-                    new Defect(
-                        "the secret file for `%s` is missing, or does not contain exactly one line: %s"
-                            .formatted(
-                                each.getKey(),
-                                each.getValue().substring(Secrets.FILE_PREFIX.length())),
-                        RequiredFiles.findMissingIn(each.getValue()),
-                        false))
+            .map(each ->
+                new Defect(
+                    "the secret file for `%s` is missing, or does not contain exactly one line: %s"
+                        .formatted(
+                            each.getKey(), each.getValue().substring(Secrets.FILE_PREFIX.length())),
+                    RequiredFiles.findMissingIn(each.getValue()),
+                    false))
             .toList());
   }
 

@@ -117,13 +117,11 @@ public final class LocalStartGuards implements StartGuards {
 
   private Map<String, Guard> unitsOf(Map<String, GuardedService> resources) {
     Map<String, Guard> units = new TreeMap<>();
-    resources.forEach(
-        (resource, service) ->
-            agents
-                .unitOf(service.agent())
-                .ifPresent(
-                    unit ->
-                        units.merge(unit, new Guard(resource, service.guard()), Guard::stricter)));
+    resources.forEach((resource, service) ->
+        agents
+            .unitOf(service.agent())
+            .ifPresent(
+                unit -> units.merge(unit, new Guard(resource, service.guard()), Guard::stricter)));
     return units;
   }
 

@@ -134,11 +134,10 @@ public final class RunningAgentFiles implements ProgramRegistry {
                 new ProcessId(Long.parseLong(process.group(1)), Long.parseLong(process.group(2))))
             : processes.find(Set.of(tag)).getOrDefault(tag, List.of());
     List<ProcessId> running = candidates.stream().filter(processes::isRunning).toList();
-    running.forEach(
-        agent ->
-            logger.accept(
-                "an agent of the previous daemon is still running, and is terminated: %s (process %d)"
-                    .formatted(tag.value(), agent.pid())));
+    running.forEach(agent ->
+        logger.accept(
+            "an agent of the previous daemon is still running, and is terminated: %s (process %d)"
+                .formatted(tag.value(), agent.pid())));
     return running;
   }
 

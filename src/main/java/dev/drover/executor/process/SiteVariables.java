@@ -27,9 +27,8 @@ public final class SiteVariables {
     values.keySet().removeIf(name -> !listed.contains(name) && !PROXY.matcher(name).matches());
     // Programs also accept a proxy without a scheme.
     Map<String, String> urls = new HashMap<>(values);
-    urls.replaceAll(
-        (name, value) ->
-            PROXY.matcher(name).matches() && !value.contains("://") ? "http://" + value : value);
+    urls.replaceAll((name, value) ->
+        PROXY.matcher(name).matches() && !value.contains("://") ? "http://" + value : value);
     secrets = Secrets.of(urls);
   }
 

@@ -39,12 +39,10 @@ final class ClientSettings {
     Optional<Path> home = find("--home", "CMTHOME").flatMap(ClientSettings::toPath);
     return find("--db_dir", ".+_DB_DIR")
         .or(() -> home.flatMap(this::readDbDir))
-        .flatMap(
-            value ->
-                value.startsWith("/")
-                    ? toPath(value)
-                    : home.filter(any -> value.matches("[\\w./-]+"))
-                        .map(base -> base.resolve(value)));
+        .flatMap(value ->
+            value.startsWith("/")
+                ? toPath(value)
+                : home.filter(any -> value.matches("[\\w./-]+")).map(base -> base.resolve(value)));
   }
 
   private Optional<String> readDbDir(Path home) {

@@ -77,11 +77,10 @@ public final class DatabaseWatch implements CheckHost {
   }
 
   private void lookAtSigner() {
-    look(
-        use -> {
-          report(use);
-          timer().schedule(INTERVAL, this::lookAtSigner);
-        });
+    look(use -> {
+      report(use);
+      timer().schedule(INTERVAL, this::lookAtSigner);
+    });
   }
 
   @Override
@@ -101,14 +100,13 @@ public final class DatabaseWatch implements CheckHost {
       return;
     }
     waitingBlock = null;
-    look(
-        use -> {
-          report(use);
-          if (reported != null && !reported.isMismatch() && reported.kind() == use.kind()) {
-            host.publish(name, block, () -> {});
-          }
-          publishWaitingBlock(name);
-        });
+    look(use -> {
+      report(use);
+      if (reported != null && !reported.isMismatch() && reported.kind() == use.kind()) {
+        host.publish(name, block, () -> {});
+      }
+      publishWaitingBlock(name);
+    });
   }
 
   private void look(Consumer<DatabaseUse> then) {

@@ -59,9 +59,8 @@ final class LaunchView {
   private static boolean hasMountBelow(Path folder, List<Mount> mounts) {
     return mounts.stream()
         .filter(mount -> targetOf(mount).startsWith(folder) && !targetOf(mount).equals(folder))
-        .anyMatch(
-            mount ->
-                mount.kind() != Mount.Kind.PATH || !Files.isRegularFile(Path.of(mount.source())));
+        .anyMatch(mount ->
+            mount.kind() != Mount.Kind.PATH || !Files.isRegularFile(Path.of(mount.source())));
   }
 
   private static Path targetOf(Mount mount) {

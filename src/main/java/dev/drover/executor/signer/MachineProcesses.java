@@ -80,12 +80,11 @@ final class MachineProcesses {
     Set<Long> withId = Set.copyOf(inContainers(containerIds()));
     Optional<Path> ownNamespace = readPidNamespace("self");
     return all().stream()
-        .filter(
-            pid ->
-                withId.contains(pid)
-                    || readPidNamespace(pid.toString())
-                        .filter(namespace -> !ownNamespace.equals(Optional.of(namespace)))
-                        .isPresent())
+        .filter(pid ->
+            withId.contains(pid)
+                || readPidNamespace(pid.toString())
+                    .filter(namespace -> !ownNamespace.equals(Optional.of(namespace)))
+                    .isPresent())
         .toList();
   }
 

@@ -54,9 +54,8 @@ public final class BootEnablement {
   }
 
   private synchronized void answerReceived(Optional<String> answer) {
-    answer.ifPresent(
-        text ->
-            isDisabled = UnitProperties.readAll(text).stream().anyMatch(BootEnablement::staysDown));
+    answer.ifPresent(text ->
+        isDisabled = UnitProperties.readAll(text).stream().anyMatch(BootEnablement::staysDown));
     nextQuery = monotonicClock.instant().plus(isDisabled ? INTERVAL_WHILE_DISABLED : INTERVAL);
   }
 

@@ -116,11 +116,10 @@ final class BusConnector {
           SystemdManager.JobRemoved.class,
           owner,
           signal ->
-              agentThread.execute(
-                  () -> {
-                    whenJobRemoved.accept(signal);
-                    whenJobChanged.accept(signal.unit());
-                  }));
+              agentThread.execute(() -> {
+                whenJobRemoved.accept(signal);
+                whenJobChanged.accept(signal.unit());
+              }));
       connection.addSigHandler(
           SystemdManager.JobNew.class,
           owner,

@@ -70,11 +70,10 @@ final class ContainerGuardOperation extends UnitOperation {
     UnitLaunches launches = new UnitLaunches(this, connection, service);
     return launches
         .list()
-        .thenCompose(
-            all ->
-                launches
-                    .removePolicies(all)
-                    .thenCombine(reportStrays(all, connection, service), (same, done) -> same))
+        .thenCompose(all ->
+            launches
+                .removePolicies(all)
+                .thenCombine(reportStrays(all, connection, service), (same, done) -> same))
         .thenApply(UnitLaunches::findGaps)
         .exceptionallyCompose(failure -> excuse(failure, connection, service));
   }
@@ -102,12 +101,11 @@ final class ContainerGuardOperation extends UnitOperation {
     boolean isStopped = service.status().isInactive() || service.status().isFailed();
     return new StrayContainers(this, connection, service)
         .findAmong(isStopped ? all : List.of())
-        .thenAccept(
-            strays -> {
-              if (!strays.isEmpty()) {
-                whenStrayRuns.run();
-              }
-            });
+        .thenAccept(strays -> {
+          if (!strays.isEmpty()) {
+            whenStrayRuns.run();
+          }
+        });
   }
 
   private void report(ServiceState service, List<String> gaps) {

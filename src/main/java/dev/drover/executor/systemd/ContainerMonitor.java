@@ -37,37 +37,35 @@ final class ContainerMonitor {
     if (known != null && known.stateChange == service.lastStateChange()) {
       return launches
           .refresh(known.launched)
-          .thenApply(
-              now -> {
-                Optional<String> dead = judge(service, known.launched, now);
-                if (dead.isEmpty()) {
-                  // A container that has completed its work may be pruned later.
-                  knownByUnit.put(unit, new Known(known.stateChange, now));
-                }
-                return dead;
-              });
+          .thenApply(now -> {
+            Optional<String> dead = judge(service, known.launched, now);
+            if (dead.isEmpty()) {
+              // A container that has completed its work may be pruned later.
+              knownByUnit.put(unit, new Known(known.stateChange, now));
+            }
+            return dead;
+          });
     }
     return launches
         .list()
-        .thenApply(
-            all -> {
-              List<Launched> started =
-                  all.stream()
-                      .filter(each -> keepsRunning(each.launch(), service))
-                      .map(each -> selectOwn(each, service.startTime()))
-                      .toList();
-              List<Launched> own =
-                  countsUnseen
-                      ? started
-                      : UnitLaunches.select(started, (launched, each) -> each.isActive());
-              // An attached client may still be creating or starting its containers.
-              if (started.isEmpty()
-                  || !service.hasMainProcess()
-                  || hasStartedAll(all, service.startTime())) {
-                knownByUnit.put(unit, new Known(service.lastStateChange(), own));
-              }
-              return judge(service, own, own);
-            });
+        .thenApply(all -> {
+          List<Launched> started =
+              all.stream()
+                  .filter(each -> keepsRunning(each.launch(), service))
+                  .map(each -> selectOwn(each, service.startTime()))
+                  .toList();
+          List<Launched> own =
+              countsUnseen
+                  ? started
+                  : UnitLaunches.select(started, (launched, each) -> each.isActive());
+          // An attached client may still be creating or starting its containers.
+          if (started.isEmpty()
+              || !service.hasMainProcess()
+              || hasStartedAll(all, service.startTime())) {
+            knownByUnit.put(unit, new Known(service.lastStateChange(), own));
+          }
+          return judge(service, own, own);
+        });
   }
 
   /** Checks without the engine whether the containers of a service have ended together with it. */

@@ -52,10 +52,8 @@ final class HiddenLaunch {
     Deque<String> programs = new ArrayDeque<>();
     service
         .commands(settings)
-        .forEach(
-            command ->
-                programs.addAll(
-                    ClientFinder.findPrograms(command.expand(service.variables(), false))));
+        .forEach(command ->
+            programs.addAll(ClientFinder.findPrograms(command.expand(service.variables(), false))));
     List<Policy> policies = new ArrayList<>();
     for (int i = 0; i < MAX_PROGRAMS && !programs.isEmpty(); i++) {
       List<String> shell = List.of("sh", "-c", readScript(service, programs.remove()));

@@ -63,14 +63,12 @@ record ServiceState(
   Optional<String> findProcess(boolean allowsLeftovers) {
     boolean areOthersSpared = List.of("process", "none").contains(text("KillMode"));
     return processes.stream()
-        .filter(
-            process ->
-                !(allowsLeftovers && areOthersSpared)
-                    || process.id.longValue() == number("ExecMainPID"))
+        .filter(process ->
+            !(allowsLeftovers && areOthersSpared)
+                || process.id.longValue() == number("ExecMainPID"))
         .findFirst()
-        .map(
-            process ->
-                "%s, but its process %s still runs".formatted(status.describe(), process.id));
+        .map(process ->
+            "%s, but its process %s still runs".formatted(status.describe(), process.id));
   }
 
   /** Checks whether only stop commands can show that the service is gone, and have not. */
@@ -201,12 +199,11 @@ record ServiceState(
         .filter(Condition::hasFailed)
         .map(Condition::setting)
         .findFirst()
-        .or(
-            () ->
-                commands("ExecCondition")
-                    .filter(command -> command.exitCode() != 0)
-                    .map(command -> "ExecCondition=" + command.path())
-                    .findFirst());
+        .or(() ->
+            commands("ExecCondition")
+                .filter(command -> command.exitCode() != 0)
+                .map(command -> "ExecCondition=" + command.path())
+                .findFirst());
   }
 
   /**

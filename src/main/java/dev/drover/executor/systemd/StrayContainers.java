@@ -67,14 +67,13 @@ final class StrayContainers {
     boolean isAnyRunning = listed.stream().flatMap(Launched::running).findAny().isPresent();
     CompletableFuture<List<Launched>> found =
         isAnyRunning ? selectStrays(listed) : completedFuture(List.of());
-    return found.thenApply(
-        strays -> {
-          operation
-              .shared
-              .strays()
-              .compute(operation.unit, (unit, old) -> strays.isEmpty() ? null : strays);
-          return strays;
-        });
+    return found.thenApply(strays -> {
+      operation
+          .shared
+          .strays()
+          .compute(operation.unit, (unit, old) -> strays.isEmpty() ? null : strays);
+      return strays;
+    });
   }
 
   /** Removes their restart policies, and stops them. Only the next search shows the result. */
@@ -122,10 +121,8 @@ final class StrayContainers {
                 return completedFuture(List.of());
               }
               return findContainersOf(units)
-                  .thenApply(
-                      owned ->
-                          UnitLaunches.select(
-                              running, (launched, each) -> !owned.contains(each.id())))
+                  .thenApply(owned ->
+                      UnitLaunches.select(running, (launched, each) -> !owned.contains(each.id())))
                   .thenCompose(this::selectUnchanged);
             },
             operation.shared.agentThread());
@@ -136,10 +133,9 @@ final class StrayContainers {
     List<Container> before = earlier.stream().flatMap(each -> each.containers().stream()).toList();
     return launches
         .refresh(earlier)
-        .thenApply(
-            now ->
-                UnitLaunches.select(
-                    now, (launched, each) -> before.stream().anyMatch(each::stillRunsAs)));
+        .thenApply(now ->
+            UnitLaunches.select(
+                now, (launched, each) -> before.stream().anyMatch(each::stillRunsAs)));
   }
 
   private CompletableFuture<Set<String>> findContainersOf(List<UnitStatus> units) {

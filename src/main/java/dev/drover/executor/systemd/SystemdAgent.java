@@ -95,11 +95,10 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
     bus = new BusConnector(address, task -> onAgentThread(task), jobs::jobRemoved);
     stoppedUnits = new StoppedUnitWatch(bus, agentThread);
     OperatorRestarts restarts = new OperatorRestarts();
-    bus.onJobChange(
-        unit -> {
-          stoppedUnits.jobChanged(unit);
-          restarts.jobChanged(unit);
-        });
+    bus.onJobChange(unit -> {
+      stoppedUnits.jobChanged(unit);
+      restarts.jobChanged(unit);
+    });
     UnitDropIns dropIns = new UnitDropIns(dropInFolder);
     sharedState =
         new UnitOperation.SharedState(
@@ -182,14 +181,13 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
    */
   public void leaveToOperator(String unit, boolean isLeft) {
     StartPermits permits = sharedState.permits();
-    onAgentThread(
-        () -> {
-          if (isLeft && !isBeingStopped(unit)) {
-            permits.lendStanding(unit);
-          } else if (permits.isStandingLent(unit)) {
-            permits.revokeStanding(unit);
-          }
-        });
+    onAgentThread(() -> {
+      if (isLeft && !isBeingStopped(unit)) {
+        permits.lendStanding(unit);
+      } else if (permits.isStandingLent(unit)) {
+        permits.revokeStanding(unit);
+      }
+    });
   }
 
   private boolean isBeingStopped(String unit) {
@@ -260,21 +258,19 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
       return;
     }
     ContainerGuards guards = new ContainerGuards(units, stoppedUnits, whenEnded);
-    onAgentThread(
-        () ->
-            units.forEach(
-                unit -> startOperation(guards.createOperation(unit, sharedState, fileThread))));
+    onAgentThread(() ->
+        units.forEach(
+            unit -> startOperation(guards.createOperation(unit, sharedState, fileThread))));
   }
 
   /** Cancels all operations, reports their results and closes the connection. */
   @Override
   public void close() {
-    onAgentThread(
-        () -> {
-          isClosed = true;
-          List.copyOf(runningOperations).forEach(UnitOperation::cancel);
-          bus.close();
-        });
+    onAgentThread(() -> {
+      isClosed = true;
+      List.copyOf(runningOperations).forEach(UnitOperation::cancel);
+      bus.close();
+    });
     agentThread.shutdown();
     if (!Await.termination(agentThread, Duration.ofSeconds(5))) {
       agentThread.shutdownNow();

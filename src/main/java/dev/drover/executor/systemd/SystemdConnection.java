@@ -91,15 +91,13 @@ final class SystemdConnection {
 
   CompletableFuture<UnitStatus> requestStatus(String unit) {
     CompletableFuture<List<UnitStatus>> unitList = call(manager, "listUnitsByNames", List.of(unit));
-    return unitList.thenApply(
-        units -> {
-          if (units.size() != 1) {
-            throw new IllegalStateException(
-                "systemd answered with %d units for `%s`, expected one"
-                    .formatted(units.size(), unit));
-          }
-          return units.get(0);
-        });
+    return unitList.thenApply(units -> {
+      if (units.size() != 1) {
+        throw new IllegalStateException(
+            "systemd answered with %d units for `%s`, expected one".formatted(units.size(), unit));
+      }
+      return units.get(0);
+    });
   }
 
   /** Returns the states in the order of the units. */

@@ -103,16 +103,15 @@ final class TransientCommands implements CommandRunner {
     PendingJobs jobs = operation.shared.jobs();
     jobs.requestSent();
     CompletableFuture<DBusPath> job = connection.startTransientUnit(unit, properties);
-    job.whenComplete(
-        (path, cause) -> {
-          if (cause == null) {
-            jobs.await(path, result::complete);
-            result.thenRun(() -> jobs.stopWaiting(path));
-          } else {
-            result.completeExceptionally(cause);
-          }
-          jobs.responseReceived();
-        });
+    job.whenComplete((path, cause) -> {
+      if (cause == null) {
+        jobs.await(path, result::complete);
+        result.thenRun(() -> jobs.stopWaiting(path));
+      } else {
+        result.completeExceptionally(cause);
+      }
+      jobs.responseReceived();
+    });
     // The signal is missed if the connection is lost.
     Future<?> timer =
         operation

@@ -43,10 +43,9 @@ public final class UmbrellaFinder {
   private static List<String> findCandidates(String answer, Collection<String> units) {
     return UnitProperties.readAll(answer).stream()
         .filter(unit -> !unit.words("ConsistsOf").isEmpty())
-        .flatMap(
-            unit ->
-                unit.words("Names").stream()
-                    .filter(name -> Umbrellas.mayHaveMembers(name, unit.value("Type"))))
+        .flatMap(unit ->
+            unit.words("Names").stream()
+                .filter(name -> Umbrellas.mayHaveMembers(name, unit.value("Type"))))
         .filter(units::contains)
         .toList();
   }

@@ -62,9 +62,8 @@ final class UmbrellaWatch {
         shared
             .bus()
             .connection()
-            .thenCompose(
-                connection ->
-                    connection.requestStatus(unit).thenCompose(connection::requestServiceState))
+            .thenCompose(connection ->
+                connection.requestStatus(unit).thenCompose(connection::requestServiceState))
             .thenAcceptAsync(this::watchMembers, shared.agentThread());
   }
 

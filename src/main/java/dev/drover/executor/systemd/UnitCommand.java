@@ -70,13 +70,10 @@ record UnitCommand(
     return Stream.of(
         INNER_VARIABLE
             .matcher(word)
-            .replaceAll(
-                found -> {
-                  String unknown = areVariablesComplete ? "" : found.group();
-                  return Matcher.quoteReplacement(
-                      found.group(1) == null
-                          ? "$"
-                          : variables.getOrDefault(found.group(1), unknown));
-                }));
+            .replaceAll(found -> {
+              String unknown = areVariablesComplete ? "" : found.group();
+              return Matcher.quoteReplacement(
+                  found.group(1) == null ? "$" : variables.getOrDefault(found.group(1), unknown));
+            }));
   }
 }

@@ -67,14 +67,13 @@ final class UnitContainers {
   /** Asks for what some of the clients have left. */
   CompletableFuture<Answer> find(Predicate<ContainerClient> isWanted) {
     return resolveClients()
-        .thenCompose(
-            clients -> {
-              knownClients = clients;
-              areVariablesUnread = false;
-              List<ContainerClient> wanted = clients.stream().filter(isWanted).toList();
-              boolean isComplete = !wanted.isEmpty() && wanted.equals(clients);
-              return search.find(wanted, queryTimeout()).thenApply(l -> new Answer(l, isComplete));
-            });
+        .thenCompose(clients -> {
+          knownClients = clients;
+          areVariablesUnread = false;
+          List<ContainerClient> wanted = clients.stream().filter(isWanted).toList();
+          boolean isComplete = !wanted.isEmpty() && wanted.equals(clients);
+          return search.find(wanted, queryTimeout()).thenApply(l -> new Answer(l, isComplete));
+        });
   }
 
   CompletableFuture<Void> end(List<Leftover> leftovers) {

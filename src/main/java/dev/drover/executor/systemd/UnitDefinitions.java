@@ -96,25 +96,21 @@ public final class UnitDefinitions {
   /** Describes a unit as that of a resource on a node; empty if the node does not have it. */
   public Optional<ReportedUnit> describe(String unit, String resource, String node) {
     return Optional.ofNullable(properties.get(unit))
-        .map(
-            values ->
-                new ReportedUnit(
-                    resource,
-                    node,
-                    value(values, "Type"),
-                    value(values, "RemainAfterExit").equals("yes"),
-                    commands(values, "ExecStartPre", "ExecStart", "ExecStartPost"),
-                    commands(values, "ExecStop", "ExecStopPost"),
-                    Stream.of(value(values, "TimeoutStopUSec").split(" ", -1))
-                        .mapToLong(
-                            part ->
-                                part.equals("infinity")
-                                    ? 0
-                                    : DurationParser.parseMillisOrZero(part))
-                        .sum(),
-                    ignoresFailures(value(values, "ExecStop") + value(values, "ExecStopPost")),
-                    value(values, "KillMode"),
-                    commands(values, "ExecStart")));
+        .map(values ->
+            new ReportedUnit(
+                resource,
+                node,
+                value(values, "Type"),
+                value(values, "RemainAfterExit").equals("yes"),
+                commands(values, "ExecStartPre", "ExecStart", "ExecStartPost"),
+                commands(values, "ExecStop", "ExecStopPost"),
+                Stream.of(value(values, "TimeoutStopUSec").split(" ", -1))
+                    .mapToLong(part ->
+                        part.equals("infinity") ? 0 : DurationParser.parseMillisOrZero(part))
+                    .sum(),
+                ignoresFailures(value(values, "ExecStop") + value(values, "ExecStopPost")),
+                value(values, "KillMode"),
+                commands(values, "ExecStart")));
   }
 
   /** Returns the lines of each property of one unit. */

@@ -88,11 +88,10 @@ public final class UnitExaminer {
         }
       }
     }
-    defects.removeIf(
-        defect ->
-            defect.missingPaths().stream()
-                .map(Path::of)
-                .anyMatch(path -> provided.stream().anyMatch(path::startsWith)));
+    defects.removeIf(defect ->
+        defect.missingPaths().stream()
+            .map(Path::of)
+            .anyMatch(path -> provided.stream().anyMatch(path::startsWith)));
     return new ExaminationResult(
         defects.stream().distinct().toList(),
         unit.hasOwnRoot() ? "its programs are in a root directory of its own" : trial.assumption(),

@@ -77,13 +77,12 @@ class UnitJobOperation extends UnitOperation {
   void queueJob(SystemdConnection connection) {
     shared.jobs().requestSent();
     CompletableFuture<DBusPath> queuedJob = connection.queueJob(jobType, unit);
-    queuedJob.whenComplete(
-        (path, cause) -> {
-          if (cause == null) {
-            handleQueuedJob(connection, path);
-          }
-          shared.jobs().responseReceived();
-        });
+    queuedJob.whenComplete((path, cause) -> {
+      if (cause == null) {
+        handleQueuedJob(connection, path);
+      }
+      shared.jobs().responseReceived();
+    });
     handleResponse(
         connection,
         queuedJob,

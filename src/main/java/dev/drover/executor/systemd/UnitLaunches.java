@@ -156,9 +156,8 @@ final class UnitLaunches {
   CompletableFuture<List<Launched>> selectOfLastCommand(List<Launched> all) {
     return resolve(this::findInLastCommand)
         .thenApply(last -> last.stream().map(ContainerLaunch::client).toList())
-        .thenApply(
-            clients ->
-                all.stream().filter(each -> clients.contains(each.launch.client())).toList());
+        .thenApply(clients ->
+            all.stream().filter(each -> clients.contains(each.launch.client())).toList());
   }
 
   private List<ContainerLaunch> findInLastCommand(
@@ -174,13 +173,10 @@ final class UnitLaunches {
   CompletableFuture<?> stop(List<Launched> all) {
     return CompletableFuture.allOf(
         all.stream()
-            .flatMap(
-                launched ->
-                    launched.containers.stream()
-                        .map(
-                            each ->
-                                search.stop(
-                                    launched.launch.client(), each, operation.remainingTime())))
+            .flatMap(launched ->
+                launched.containers.stream()
+                    .map(each ->
+                        search.stop(launched.launch.client(), each, operation.remainingTime())))
             .toArray(CompletableFuture<?>[]::new));
   }
 
@@ -200,12 +196,11 @@ final class UnitLaunches {
   /** Keeps some containers, and the launches that have one of them. */
   static List<Launched> select(List<Launched> all, BiPredicate<Launched, Container> isWanted) {
     return all.stream()
-        .map(
-            launched ->
-                launched.with(
-                    launched.containers.stream()
-                        .filter(each -> isWanted.test(launched, each))
-                        .toList()))
+        .map(launched ->
+            launched.with(
+                launched.containers.stream()
+                    .filter(each -> isWanted.test(launched, each))
+                    .toList()))
         .filter(launched -> !launched.containers.isEmpty())
         .toList();
   }
@@ -246,11 +241,10 @@ final class UnitLaunches {
   /** Says why the next start may give a container a policy. */
   static List<String> findGaps(List<Launched> all) {
     return all.stream()
-        .flatMap(
-            each ->
-                RestartPolicies.findGap(
-                    each.launch, each.mayHavePolicyInFile(), each.isRecreatedByFile())
-                    .stream())
+        .flatMap(each ->
+            RestartPolicies.findGap(
+                each.launch, each.mayHavePolicyInFile(), each.isRecreatedByFile())
+                .stream())
         .toList();
   }
 

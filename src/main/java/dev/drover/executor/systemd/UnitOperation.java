@@ -124,10 +124,9 @@ abstract class UnitOperation {
         !options.getOrDefault(SignerConfig.MARGIN, "").isEmpty()
             && !ResourceConfig.isPromotable(options);
     return UnitGuards.find(shared.guardFolder(), unit)
-        .or(
-            () ->
-                Optional.of(StartGuard.SIGNER)
-                    .filter(guard -> signsOnceStarted && !ValueParser.isFalse(option)));
+        .or(() ->
+            Optional.of(StartGuard.SIGNER)
+                .filter(guard -> signsOnceStarted && !ValueParser.isFalse(option)));
   }
 
   /** Only the option tells a stated guard from that of a signer, which has the same file. */

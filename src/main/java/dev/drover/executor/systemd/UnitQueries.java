@@ -55,15 +55,13 @@ final class UnitQueries {
   /** Returns the programs of its main commands, and those of its Compose projects. */
   CompletableFuture<List<ProgramLaunch>> findLaunches() {
     return listLaunched()
-        .thenCompose(
-            launched ->
-                readVariables()
-                    .thenApply(
-                        variables ->
-                            Stream.concat(
-                                    launched.stream().flatMap(UnitQueries::readProject),
-                                    readMainCommands(variables))
-                                .toList()));
+        .thenCompose(launched ->
+            readVariables()
+                .thenApply(variables ->
+                    Stream.concat(
+                            launched.stream().flatMap(UnitQueries::readProject),
+                            readMainCommands(variables))
+                        .toList()));
   }
 
   private CompletableFuture<Map<String, String>> readVariables() {

@@ -146,10 +146,8 @@ final class UnitRequirements {
     return Stream.of(value(property).split(" (?=[-+]*/)", -1))
         .map(word -> BOUND_PATHS.contains(property) ? word.split(":", -1)[0] : word)
         .filter(path -> path.matches("/[^\"\\\\]*") && !isPrepared(path))
-        .flatMap(
-            path ->
-                RequiredFiles.examine("in `%s=`, the path".formatted(property), Path.of(path))
-                    .stream())
+        .flatMap(path ->
+            RequiredFiles.examine("in `%s=`, the path".formatted(property), Path.of(path)).stream())
         .toList();
   }
 
@@ -171,9 +169,8 @@ final class UnitRequirements {
 
   private Stream<Path> createdDirectories() {
     return CREATED_DIRECTORIES.entrySet().stream()
-        .flatMap(
-            parent ->
-                words(parent.getKey()).stream().map(name -> Path.of(parent.getValue(), name)));
+        .flatMap(parent ->
+            words(parent.getKey()).stream().map(name -> Path.of(parent.getValue(), name)));
   }
 
   /** Returns the files from which the unit gets variables. */

@@ -90,12 +90,11 @@ final class ClauseWording {
   /** Gives the names with the same reason one clause, such as {@code n1 and n2 are in standby}. */
   private String each(Map<String, Reason> byName, String left) {
     Map<String, List<String>> groups = new LinkedHashMap<>();
-    byName.forEach(
-        (name, reason) ->
-            groups
-                .computeIfAbsent(
-                    wording.standingFor(name, List.of("*")).of(reason), first -> new ArrayList<>())
-                .add(name));
+    byName.forEach((name, reason) ->
+        groups
+            .computeIfAbsent(
+                wording.standingFor(name, List.of("*")).of(reason), first -> new ArrayList<>())
+            .add(name));
     List<List<String>> shown = new ArrayList<>(groups.values());
     if (wording.is(Length.SHORT) && shown.size() > wording.length().maxClauses) {
       // A plain state, such as standby, says least.

@@ -135,12 +135,11 @@ final class ObstacleWording {
     return wording
         .decider(hold)
         .or(() -> hold.find(Configured.class).flatMap(set -> set.options().stream().findFirst()))
-        .map(
-            noun ->
-                wording.is(Length.SHORTER)
-                    ? "%s holds the anti-colocated %s on %s"
-                        .formatted(noun, occupied.other(), wording.list(List.of(occupied.node())))
-                    : separation + " and is held there by " + noun)
+        .map(noun ->
+            wording.is(Length.SHORTER)
+                ? "%s holds the anti-colocated %s on %s"
+                    .formatted(noun, occupied.other(), wording.list(List.of(occupied.node())))
+                : separation + " and is held there by " + noun)
         .orElse(separation);
   }
 

@@ -59,11 +59,10 @@ final class ScoreWording {
     List<String> parts =
         score.parts().stream()
             .filter(part -> part.score().isNegative())
-            .map(
-                part ->
-                    Optional.ofNullable(part.separation())
-                        .map(Phrases::of)
-                        .orElseGet(() -> describe(part, score.unit(), List.of())))
+            .map(part ->
+                Optional.ofNullable(part.separation())
+                    .map(Phrases::of)
+                    .orElseGet(() -> describe(part, score.unit(), List.of())))
             .distinct()
             .limit(wording.length().maxClauses)
             .toList();
@@ -119,13 +118,10 @@ final class ScoreWording {
     return reason
         .find(Outscored.class)
         .filter(scores -> !scores.decisive().isEmpty())
-        .map(
-            scores ->
-                list(
-                    decisive(scores),
-                    reason instanceof Together together
-                        ? together.unit()
-                        : scores.higher().unit()));
+        .map(scores ->
+            list(
+                decisive(scores),
+                reason instanceof Together together ? together.unit() : scores.higher().unit()));
   }
 
   private String factors(Outscored scores, String unit) {

@@ -128,12 +128,11 @@ public final class Sentences {
    */
   public static List<ScorePart> rows(NodeScore score, List<String> owners, Style style) {
     return score.parts().stream()
-        .map(
-            part ->
-                new ScorePart(
-                    part.key(),
-                    full(style).scores().describe(part, score.unit(), owners),
-                    part.score()))
+        .map(part ->
+            new ScorePart(
+                part.key(),
+                full(style).scores().describe(part, score.unit(), owners),
+                part.score()))
         .toList();
   }
 

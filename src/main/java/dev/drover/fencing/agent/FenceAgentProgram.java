@@ -110,12 +110,11 @@ public final class FenceAgentProgram implements FenceAgent {
               result.complete(toResult(call, programResult));
             });
     var unused =
-        result.whenComplete(
-            (ended, failure) -> {
-              if (result.isCancelled()) {
-                running.cancel();
-              }
-            });
+        result.whenComplete((ended, failure) -> {
+          if (result.isCancelled()) {
+            running.cancel();
+          }
+        });
     return result;
   }
 

@@ -21,17 +21,14 @@ public final class DeviceExaminer {
     return runner
         .examinations()
         .awaitMetadata(device)
-        .thenCompose(
-            isWanted ->
-                isWanted && !runner.isBusy(device)
-                    ? runner.examinations().askWhetherOn(device, target, TIMEOUT)
-                    : CompletableFuture.completedFuture(
-                        PowerAnswer.of(PowerAnswer.Kind.INTERRUPTED)))
-        .thenCompose(
-            answer ->
-                isInconclusive(answer, device)
-                    ? askMonitor(device, target)
-                    : CompletableFuture.completedFuture(toResult(answer, target)))
+        .thenCompose(isWanted ->
+            isWanted && !runner.isBusy(device)
+                ? runner.examinations().askWhetherOn(device, target, TIMEOUT)
+                : CompletableFuture.completedFuture(PowerAnswer.of(PowerAnswer.Kind.INTERRUPTED)))
+        .thenCompose(answer ->
+            isInconclusive(answer, device)
+                ? askMonitor(device, target)
+                : CompletableFuture.completedFuture(toResult(answer, target)))
         .exceptionally(failure -> ExaminationResult.failed(DeviceRunner.describeFailure(failure)));
   }
 
@@ -45,12 +42,10 @@ public final class DeviceExaminer {
     return runner
         .examinations()
         .askMonitor(List.of(device), TIMEOUT)
-        .thenApply(
-            answer ->
-                answer.kind() == PowerAnswer.Kind.ON
-                    ? ExaminationResult.assumed(
-                        "the device answers, but tells no status of " + target)
-                    : toResult(answer, target));
+        .thenApply(answer ->
+            answer.kind() == PowerAnswer.Kind.ON
+                ? ExaminationResult.assumed("the device answers, but tells no status of " + target)
+                : toResult(answer, target));
   }
 
   private static ExaminationResult toResult(PowerAnswer answer, String target) {

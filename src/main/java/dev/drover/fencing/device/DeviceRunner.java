@@ -168,25 +168,23 @@ public final class DeviceRunner {
       // Two devices may be outlets of one switch, which accepts a single session.
       examinations.cancelAll();
     }
-    return slot.thenCompose(
-        isAcquired -> {
-          if (!isAcquired) {
-            return CompletableFuture.completedFuture(
-                FenceAgentResult.notStarted(
-                    "the device was busy with other actions until the timeout"));
-          }
-          if (control.interruption().isDone() || !control.mayStart().getAsBoolean()) {
-            deviceQueues.release(device);
-            return CompletableFuture.completedFuture(
-                FenceAgentResult.notStarted("the request was cancelled"));
-          }
-          // Also catches exceptions of the call, so that the device is always released.
-          return CompletableFuture.completedFuture(timeout)
-              .thenCompose(
-                  availableTime ->
-                      runWithRetries(createCall, action, availableTime, attemptsLeft, control))
-              .whenComplete((result, failure) -> deviceQueues.release(device));
-        });
+    return slot.thenCompose(isAcquired -> {
+      if (!isAcquired) {
+        return CompletableFuture.completedFuture(
+            FenceAgentResult.notStarted(
+                "the device was busy with other actions until the timeout"));
+      }
+      if (control.interruption().isDone() || !control.mayStart().getAsBoolean()) {
+        deviceQueues.release(device);
+        return CompletableFuture.completedFuture(
+            FenceAgentResult.notStarted("the request was cancelled"));
+      }
+      // Also catches exceptions of the call, so that the device is always released.
+      return CompletableFuture.completedFuture(timeout)
+          .thenCompose(availableTime ->
+              runWithRetries(createCall, action, availableTime, attemptsLeft, control))
+          .whenComplete((result, failure) -> deviceQueues.release(device));
+    });
   }
 
   private CompletableFuture<FenceAgentResult> runWithRetries(
@@ -197,44 +195,35 @@ public final class DeviceRunner {
       Control control) {
     Duration deadline = timer.now().plus(timeout);
     return runUntil(control.interruption(), createCall.apply(timeout))
-        .thenCompose(
-            result -> {
-              boolean hasSucceeded =
-                  action == FenceAgentAction.STATUS
-                      ? result.isStatusKnown()
-                      : result.hasSucceeded();
-              boolean isTooLate = timer.now().plus(RETRY_PAUSE).compareTo(deadline) >= 0;
-              if (hasSucceeded
-                  || isTooLate
-                  || attemptsLeft <= 1
-                  || control.interruption().isDone()) {
-                return CompletableFuture.completedFuture(result);
-              }
-              return pause()
-                  .thenCompose(
-                      ignored -> {
-                        // On a busy machine, the pause may have taken all of the remaining time.
-                        Duration remaining = deadline.minus(timer.now());
-                        return remaining.isNegative()
-                                || remaining.isZero()
-                                || control.interruption().isDone()
-                                || !control.mayRetry().getAsBoolean()
-                            ? CompletableFuture.completedFuture(result)
-                            : runWithRetries(
-                                createCall, action, remaining, attemptsLeft - 1, control);
-                      });
-            });
+        .thenCompose(result -> {
+          boolean hasSucceeded =
+              action == FenceAgentAction.STATUS ? result.isStatusKnown() : result.hasSucceeded();
+          boolean isTooLate = timer.now().plus(RETRY_PAUSE).compareTo(deadline) >= 0;
+          if (hasSucceeded || isTooLate || attemptsLeft <= 1 || control.interruption().isDone()) {
+            return CompletableFuture.completedFuture(result);
+          }
+          return pause()
+              .thenCompose(ignored -> {
+                // On a busy machine, the pause may have taken all of the remaining time.
+                Duration remaining = deadline.minus(timer.now());
+                return remaining.isNegative()
+                        || remaining.isZero()
+                        || control.interruption().isDone()
+                        || !control.mayRetry().getAsBoolean()
+                    ? CompletableFuture.completedFuture(result)
+                    : runWithRetries(createCall, action, remaining, attemptsLeft - 1, control);
+              });
+        });
   }
 
   private CompletableFuture<FenceAgentResult> runUntil(
       CompletableFuture<Void> interruption, FenceAgentCall call) {
     CompletableFuture<FenceAgentResult> running = fenceAgent.run(call);
     var unused = interruption.thenRun(() -> running.cancel(false));
-    return running.exceptionallyCompose(
-        failure ->
-            running.isCancelled()
-                ? CompletableFuture.completedFuture(INTERRUPTED)
-                : CompletableFuture.failedFuture(failure));
+    return running.exceptionallyCompose(failure ->
+        running.isCancelled()
+            ? CompletableFuture.completedFuture(INTERRUPTED)
+            : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<Boolean> pause() {

@@ -76,12 +76,11 @@ final class FenceAgentCallBuilder {
       return List.of(call);
     }
     return Stream.of(outlets.split(Pattern.quote(separator), -1))
-        .map(
-            outlet -> {
-              Map<String, String> parameters = new TreeMap<>(call.parameters());
-              parameters.put(name, outlet);
-              return new FenceAgentCall(call.agent(), call.actionName(), parameters, timeout);
-            })
+        .map(outlet -> {
+          Map<String, String> parameters = new TreeMap<>(call.parameters());
+          parameters.put(name, outlet);
+          return new FenceAgentCall(call.agent(), call.actionName(), parameters, timeout);
+        })
         .toList();
   }
 

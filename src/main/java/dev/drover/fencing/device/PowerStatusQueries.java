@@ -85,14 +85,13 @@ public final class PowerStatusQueries {
     var unused =
         metadataCache
             .metadata(device.agent())
-            .whenComplete(
-                (metadata, failure) -> {
-                  if (failure == null) {
-                    wait.answer().complete(PowerAnswer.of(Kind.ON));
-                  } else {
-                    wait.answer().completeExceptionally(failure);
-                  }
-                });
+            .whenComplete((metadata, failure) -> {
+              if (failure == null) {
+                wait.answer().complete(PowerAnswer.of(Kind.ON));
+              } else {
+                wait.answer().completeExceptionally(failure);
+              }
+            });
     return wait.answer().thenApply(answer -> answer.kind() != Kind.INTERRUPTED);
   }
 
@@ -141,13 +140,11 @@ public final class PowerStatusQueries {
           hasPowerDevice.thenCombine(
               metadata, (found, agent) -> found || agent.cutsPower(device.kind()));
       answer =
-          answer.thenCompose(
-              before ->
-                  metadata.thenCompose(
-                      agent ->
-                          before.kind() == expected && agent.cutsPower(device.kind())
-                              ? question.apply(device, agent)
-                              : CompletableFuture.completedFuture(before)));
+          answer.thenCompose(before ->
+              metadata.thenCompose(agent ->
+                  before.kind() == expected && agent.cutsPower(device.kind())
+                      ? question.apply(device, agent)
+                      : CompletableFuture.completedFuture(before)));
     }
     return hasPowerDevice
         .thenCombine(answer, (found, last) -> found ? last : PowerAnswer.of(Kind.UNSUPPORTED))
@@ -175,11 +172,10 @@ public final class PowerStatusQueries {
         FenceAgentCallBuilder.buildForEachOutlet(
             device, FenceAgentAction.STATUS, node, metadata, timeout)) {
       answer =
-          answer.thenCompose(
-              before ->
-                  before.kind() == expected
-                      ? ask(device, call)
-                      : CompletableFuture.completedFuture(before));
+          answer.thenCompose(before ->
+              before.kind() == expected
+                  ? ask(device, call)
+                  : CompletableFuture.completedFuture(before));
     }
     return answer;
   }
@@ -197,18 +193,15 @@ public final class PowerStatusQueries {
     var unused =
         deviceQueues
             .acquire(device, call.timeout())
-            .thenCompose(
-                isAcquired ->
-                    isAcquired
-                        ? run(call, query.answer())
-                            .whenComplete((answer, failure) -> deviceQueues.release(device))
-                        : CompletableFuture.completedFuture(
-                            silence("it is busy with other actions")))
-            .whenComplete(
-                (answer, failure) ->
-                    query
-                        .answer()
-                        .complete(failure == null ? answer : PowerAnswer.of(Kind.UNSUPPORTED)));
+            .thenCompose(isAcquired ->
+                isAcquired
+                    ? run(call, query.answer())
+                        .whenComplete((answer, failure) -> deviceQueues.release(device))
+                    : CompletableFuture.completedFuture(silence("it is busy with other actions")))
+            .whenComplete((answer, failure) ->
+                query
+                    .answer()
+                    .complete(failure == null ? answer : PowerAnswer.of(Kind.UNSUPPORTED)));
     return query.answer();
   }
 

@@ -76,9 +76,8 @@ final class CibOmissions {
     }
     INSTANCE_ATTRIBUTES.stream()
         .filter(attribute -> element.get(attribute) != null)
-        .forEach(
-            attribute ->
-                omissions.add("`%s` of %s: Drover does not know it".formatted(attribute, name)));
+        .forEach(attribute ->
+            omissions.add("`%s` of %s: Drover does not know it".formatted(attribute, name)));
     CibVocabulary.findUnknown(element)
         .forEach(part -> omissions.add("%s of %s: Drover does not know it".formatted(part, name)));
     searchRepeatedValues(element, name);
@@ -95,10 +94,9 @@ final class CibOmissions {
           .flatMap(set -> set.children("nvpair"))
           .map(pair -> pair.get("name", ""))
           .filter(name -> !name.isEmpty() && !names.add(name))
-          .forEach(
-              name ->
-                  omissions.add(
-                      "further values of %s in %s: only one counts".formatted(name, ownerName)));
+          .forEach(name ->
+              omissions.add(
+                  "further values of %s in %s: only one counts".formatted(name, ownerName)));
     }
   }
 }

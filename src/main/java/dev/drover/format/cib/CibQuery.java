@@ -78,22 +78,20 @@ public final class CibQuery {
     tree.selfAndDescendants()
         .filter(element -> element.is("meta_attributes"))
         .flatMap(options -> options.children("nvpair"))
-        .filter(
-            option ->
-                Secrets.isSecretName(option.get("name", ""))
-                    || (!showsCommands && Secrets.isCommand(option.get("name", ""))))
+        .filter(option ->
+            Secrets.isSecretName(option.get("name", ""))
+                || (!showsCommands && Secrets.isCommand(option.get("name", ""))))
         .forEach(CibQuery::maskValue);
     String leader = tree.get("dc-uuid");
     tree.selfAndDescendants()
         .filter(element -> element.is("node", "node_state"))
-        .forEach(
-            node -> {
-              boolean isLeader = node.id().equals(leader);
-              adaptNode(node);
-              if (isLeader) {
-                tree.attributes().put("dc-uuid", node.id());
-              }
-            });
+        .forEach(node -> {
+          boolean isLeader = node.id().equals(leader);
+          adaptNode(node);
+          if (isLeader) {
+            tree.attributes().put("dc-uuid", node.id());
+          }
+        });
     return tree;
   }
 

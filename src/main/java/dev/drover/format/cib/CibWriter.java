@@ -89,12 +89,11 @@ public final class CibWriter {
     for (XmlElement element : configuration.selfAndDescendants().toList()) {
       element
           .attributes()
-          .forEach(
-              (name, value) -> {
-                if (!CibSchema.isKnown(element.name(), name, value)) {
-                  onViolation.accept("`%s=%s` in %s".formatted(name, value, element));
-                }
-              });
+          .forEach((name, value) -> {
+            if (!CibSchema.isKnown(element.name(), name, value)) {
+              onViolation.accept("`%s=%s` in %s".formatted(name, value, element));
+            }
+          });
     }
     write(configuration, state, out);
   }
@@ -226,11 +225,10 @@ public final class CibWriter {
       return;
     }
     XmlElement list = configuration.add("tags");
-    tags.forEach(
-        (tag, taggedIds) -> {
-          XmlElement element = list.add("tag").with("id", tag);
-          taggedIds.forEach(taggedId -> element.add("obj_ref").with("id", taggedId));
-        });
+    tags.forEach((tag, taggedIds) -> {
+      XmlElement element = list.add("tag").with("id", tag);
+      taggedIds.forEach(taggedId -> element.add("obj_ref").with("id", taggedId));
+    });
   }
 
   /**
@@ -242,16 +240,14 @@ public final class CibWriter {
     Set<String> usedIds = new HashSet<>();
     configuration
         .selfAndDescendants()
-        .filter(
-            element ->
-                !ELEMENTS_WITHOUT_REFERENCES.contains(element.name())
-                    && !REFERENCE_ELEMENTS.contains(element.name()))
+        .filter(element ->
+            !ELEMENTS_WITHOUT_REFERENCES.contains(element.name())
+                && !REFERENCE_ELEMENTS.contains(element.name()))
         .forEach(element -> usedIds.add(element.id()));
     configuration
         .selfAndDescendants()
-        .filter(
-            element ->
-                ELEMENTS_WITHOUT_REFERENCES.contains(element.name()) && !element.id().isEmpty())
+        .filter(element ->
+            ELEMENTS_WITHOUT_REFERENCES.contains(element.name()) && !element.id().isEmpty())
         .forEach(part -> part.attributes().put("id", UniqueName.of(part.id(), 2, usedIds::add)));
   }
 }

@@ -159,13 +159,12 @@ final class ConfigurationReader {
     for (SettingSet set : options) {
       Map<String, String> moved = new LinkedHashMap<>();
       set.values()
-          .forEach(
-              (name, value) -> {
-                String current = currentNames.get(name);
-                if (current != null) {
-                  moved.put(current, value);
-                }
-              });
+          .forEach((name, value) -> {
+            String current = currentNames.get(name);
+            if (current != null) {
+              moved.put(current, value);
+            }
+          });
       set.values().keySet().removeAll(currentNames.keySet());
       if (!moved.isEmpty()) {
         defaults.add(new SettingSet(set.id() + "-defaults", set.score(), set.condition(), moved));

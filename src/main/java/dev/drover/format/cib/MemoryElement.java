@@ -37,31 +37,29 @@ final class MemoryElement {
     XmlElement element = XmlElement.of(NAME);
     memory
         .fencings()
-        .forEach(
-            (node, last) ->
-                element
-                    .add("fenced")
-                    .with("host", node)
-                    .with("at-ms", last.time())
-                    .with("reason", last.reason())
-                    .with("result", last.result())
-                    .with("confirmed", last.isConfirmed()));
+        .forEach((node, last) ->
+            element
+                .add("fenced")
+                .with("host", node)
+                .with("at-ms", last.time())
+                .with("reason", last.reason())
+                .with("result", last.result())
+                .with("confirmed", last.isConfirmed()));
     memory
         .locations()
-        .forEach(
-            (resource, last) -> {
-              XmlElement location =
-                  element
-                      .add("ran")
-                      .with("primitive", resource)
-                      .with("promoted", last.role() == Role.PROMOTED)
-                      .with("host", last.node())
-                      .with("at-ms", last.since())
-                      .with("cause", last.departure())
-                      .with("reason", last.reason());
-              last.moves().forEach(move -> write(location, "moved", move));
-              Stream.ofNullable(last.restart()).forEach(move -> write(location, "restarted", move));
-            });
+        .forEach((resource, last) -> {
+          XmlElement location =
+              element
+                  .add("ran")
+                  .with("primitive", resource)
+                  .with("promoted", last.role() == Role.PROMOTED)
+                  .with("host", last.node())
+                  .with("at-ms", last.since())
+                  .with("cause", last.departure())
+                  .with("reason", last.reason());
+          last.moves().forEach(move -> write(location, "moved", move));
+          Stream.ofNullable(last.restart()).forEach(move -> write(location, "restarted", move));
+        });
     for (var node : memory.attributes().entrySet()) {
       for (Map.Entry<String, Value> last : node.getValue().values().entrySet()) {
         element

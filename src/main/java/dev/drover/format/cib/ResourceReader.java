@@ -232,14 +232,13 @@ final class ResourceReader {
     Map<String, String> attributes = new LinkedHashMap<>();
     element
         .attributes()
-        .forEach(
-            (name, value) -> {
-              if (!OPERATION_ATTRIBUTES.contains(name)) {
-                String current = FormerNames.currentMetaValue(name, value);
-                attributes.put(name, current);
-                settingReader.warnIfIneffective(element, name, current, OptionScope.OPERATION);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!OPERATION_ATTRIBUTES.contains(name)) {
+            String current = FormerNames.currentMetaValue(name, value);
+            attributes.put(name, current);
+            settingReader.warnIfIneffective(element, name, current, OptionScope.OPERATION);
+          }
+        });
     warnAboutInterval(element);
     return new OperationConfig(
         element.id(),

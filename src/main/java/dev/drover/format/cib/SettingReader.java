@@ -103,13 +103,12 @@ final class SettingReader {
       warnAboutIneffectivePairs(set, pairs, kind, scopes);
     }
     Map<String, String> values = new LinkedHashMap<>();
-    source.forEach(
-        (name, value) -> {
-          String current = kind.currentName(name);
-          if (current.equals(name) || !source.containsKey(current)) {
-            values.put(current, kind.currentValue(current, value));
-          }
-        });
+    source.forEach((name, value) -> {
+      String current = kind.currentName(name);
+      if (current.equals(name) || !source.containsKey(current)) {
+        values.put(current, kind.currentValue(current, value));
+      }
+    });
     return values;
   }
 
@@ -247,11 +246,10 @@ final class SettingReader {
      */
     static Map<String, String> formerOptions(Map<String, String> options) {
       Map<String, String> former = new LinkedHashMap<>();
-      options.forEach(
-          (name, value) -> {
-            boolean isSuicide = name.equals("no-quorum-policy") && value.equals("fence");
-            former.put(FORMER_OPTIONS.getOrDefault(name, name), isSuicide ? "suicide" : value);
-          });
+      options.forEach((name, value) -> {
+        boolean isSuicide = name.equals("no-quorum-policy") && value.equals("fence");
+        former.put(FORMER_OPTIONS.getOrDefault(name, name), isSuicide ? "suicide" : value);
+      });
       return former;
     }
 

@@ -49,13 +49,12 @@ final class SettingWriter {
   }
 
   static void addPairs(XmlElement parent, String prefix, Map<String, String> values) {
-    values.forEach(
-        (name, value) ->
-            parent
-                .add("nvpair")
-                .with("id", validId(prefix, name))
-                .with("name", name)
-                .with("value", value));
+    values.forEach((name, value) ->
+        parent
+            .add("nvpair")
+            .with("id", validId(prefix, name))
+            .with("name", name)
+            .with("value", value));
   }
 
   /** Adds a condition to a rule. */

@@ -35,14 +35,13 @@ public record CheckMistake(String key, String found, String expected) {
       mistakes.add(
           new CheckMistake("tcp", "tcp", "`http` or `command` if the check reads a value"));
     }
-    settings.forEach(
-        (key, value) -> {
-          String expected = findUnmetExpectation(check, key, value);
-          if (expected != null) {
-            String found = key + ": " + Secrets.maskValue(check.option(key), value);
-            mistakes.add(new CheckMistake(key, found, expected));
-          }
-        });
+    settings.forEach((key, value) -> {
+      String expected = findUnmetExpectation(check, key, value);
+      if (expected != null) {
+        String found = key + ": " + Secrets.maskValue(check.option(key), value);
+        mistakes.add(new CheckMistake(key, found, expected));
+      }
+    });
     return mistakes;
   }
 
@@ -151,10 +150,9 @@ public record CheckMistake(String key, String found, String expected) {
   private static boolean isStatusList(String text) {
     return Stream.of(text.split(",", -1))
         .map(String::strip)
-        .allMatch(
-            range ->
-                range.matches("[2-5]\\d\\d(-[2-5]\\d\\d)?")
-                    && range.substring(0, 3).compareTo(range.substring(range.length() - 3)) <= 0);
+        .allMatch(range ->
+            range.matches("[2-5]\\d\\d(-[2-5]\\d\\d)?")
+                && range.substring(0, 3).compareTo(range.substring(range.length() - 3)) <= 0);
   }
 
   private static @Nullable String findUnmetExpectationOfUrl(String text) {

@@ -103,15 +103,13 @@ public final class ConfigurationBuilder<P> {
     return join(
         own,
         inherited.stream()
-            .filter(
-                operation ->
-                    own.stream()
-                        .noneMatch(
-                            other ->
-                                other.name().equals(operation.name())
-                                    && (roleOf(other).equals(roleOf(operation))
-                                        || intervalMillis(other) != 0
-                                            && intervalMillis(other) == intervalMillis(operation))))
+            .filter(operation ->
+                own.stream()
+                    .noneMatch(other ->
+                        other.name().equals(operation.name())
+                            && (roleOf(other).equals(roleOf(operation))
+                                || intervalMillis(other) != 0
+                                    && intervalMillis(other) == intervalMillis(operation))))
             .toList());
   }
 
@@ -176,10 +174,9 @@ public final class ConfigurationBuilder<P> {
    */
   public void check(Configuration configuration) {
     SafeToRunTwice.findMistakes(configuration)
-        .forEach(
-            mistake ->
-                listener.add(
-                    resourcePositions.get(mistake.owner()), mistake.found(), mistake.expected()));
+        .forEach(mistake ->
+            listener.add(
+                resourcePositions.get(mistake.owner()), mistake.found(), mistake.expected()));
     for (OrderCycle cycle : OrderCycleFinder.find(configuration)) {
       OrderConstraint last = cycle.constraints().get(cycle.constraints().size() - 1);
       listener.add(

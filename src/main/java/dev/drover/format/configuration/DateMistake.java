@@ -37,21 +37,19 @@ public record DateMistake(String part, String found, String expected) {
     addIfNoDate("start", test.start(), mistakes);
     addIfNoDate("end", test.end(), mistakes);
     test.duration()
-        .forEach(
-            (unit, number) -> {
-              if (!NUMBER.matcher(number).matches()) {
-                mistakes.add(new DateMistake(unit, number, "a whole number of " + unit));
-              }
-            });
+        .forEach((unit, number) -> {
+          if (!NUMBER.matcher(number).matches()) {
+            mistakes.add(new DateMistake(unit, number, "a whole number of " + unit));
+          }
+        });
     test.spec()
-        .forEach(
-            (field, value) -> {
-              if (!field.equals(DateTest.ZONE)) {
-                addIfImpossible(field, value, mistakes);
-              } else if (!TimeZones.exists(value)) {
-                mistakes.add(new DateMistake(field, value, TimeZones.EXPECTATION));
-              }
-            });
+        .forEach((field, value) -> {
+          if (!field.equals(DateTest.ZONE)) {
+            addIfImpossible(field, value, mistakes);
+          } else if (!TimeZones.exists(value)) {
+            mistakes.add(new DateMistake(field, value, TimeZones.EXPECTATION));
+          }
+        });
     return mistakes;
   }
 

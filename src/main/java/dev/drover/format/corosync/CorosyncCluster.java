@@ -194,12 +194,11 @@ public record CorosyncCluster(
       List<String> differences) {
     boolean isPair = voters == 2 && !hasWitness;
     new TreeMap<>(QUORUM_OPTIONS)
-        .forEach(
-            (option, instead) -> {
-              if (quorum.get(option).equals("1") && !(isPair && option.equals("wait_for_all"))) {
-                differences.add("`%s: 1`: %s".formatted(option, instead));
-              }
-            });
+        .forEach((option, instead) -> {
+          if (quorum.get(option).equals("1") && !(isPair && option.equals("wait_for_all"))) {
+            differences.add("`%s: 1`: %s".formatted(option, instead));
+          }
+        });
     if (isPair && !quorum.get("two_node").equals("1")) {
       differences.add(
           "two nodes without `two_node`: the survivor of a pair continues after it has fenced the other member");
@@ -215,16 +214,15 @@ public record CorosyncCluster(
     }
     nodes.stream()
         .filter(node -> node.votes != 1)
-        .forEach(
-            node ->
-                differences.add(
-                    "`quorum_votes: %d` of %s: %s"
-                        .formatted(
-                            node.votes,
-                            node.label(),
-                            node.votes == 0
-                                ? "it becomes a worker node"
-                                : "each member has one vote")));
+        .forEach(node ->
+            differences.add(
+                "`quorum_votes: %d` of %s: %s"
+                    .formatted(
+                        node.votes,
+                        node.label(),
+                        node.votes == 0
+                            ? "it becomes a worker node"
+                            : "each member has one vote")));
   }
 
   /**

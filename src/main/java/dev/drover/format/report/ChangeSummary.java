@@ -66,13 +66,9 @@ public final class ChangeSummary {
     Map<String, ResourceAssessment> byId = new HashMap<>();
     resource.primitives().forEach(part -> byId.put(part.id(), part));
     return bundle.replicas().stream()
-        .flatMap(
-            replica ->
-                Stream.of(
-                    replica.address(),
-                    replica.container(),
-                    replica.connection(),
-                    replica.service()))
+        .flatMap(replica ->
+            Stream.of(
+                replica.address(), replica.container(), replica.connection(), replica.service()))
         .filter(Objects::nonNull)
         .map(byId::get)
         .filter(Objects::nonNull);

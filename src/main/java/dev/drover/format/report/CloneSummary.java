@@ -37,10 +37,8 @@ final class CloneSummary {
     List<ListedNode> running =
         clone.members().stream()
             .filter(instance -> queries.isPartlyActive(instance) && !needsDetail(instance))
-            .map(
-                instance ->
-                    new ListedNode(
-                        runningTitle(instance), AssessmentQueries.nodesOf(instance).get(0)))
+            .map(instance ->
+                new ListedNode(runningTitle(instance), AssessmentQueries.nodesOf(instance).get(0)))
             .toList();
     long configured = clone.members().stream().filter(instance -> !instance.removed()).count();
     boolean listsVacantNodes = !clone.unique() && running.size() < configured;
@@ -101,9 +99,8 @@ final class CloneSummary {
     Map<String, String> namesByTitle = new TreeMap<>();
     nodes.stream()
         .sorted(Comparator.comparing(ListedNode::node, NaturalOrder.NAMES))
-        .forEach(
-            each ->
-                namesByTitle.merge(each.title(), each.node(), (names, name) -> names + " " + name));
+        .forEach(each ->
+            namesByTitle.merge(each.title(), each.node(), (names, name) -> names + " " + name));
     return namesByTitle.entrySet().stream()
         .map(list -> list.getKey() + ": [ " + list.getValue() + " ]");
   }

@@ -155,12 +155,11 @@ public record ClusterStatusData(
       List<FailCountEntry> all = new ArrayList<>();
       for (NodeState node : status.nodes()) {
         FailCount.read(node.attributes(), name -> name)
-            .forEach(
-                (resource, failCount) -> {
-                  Long seconds = failCount.lastFailure();
-                  Instant last = seconds == null ? null : Instant.ofEpochSecond(seconds);
-                  all.add(new FailCountEntry(node.name(), resource, failCount.count(), last));
-                });
+            .forEach((resource, failCount) -> {
+              Long seconds = failCount.lastFailure();
+              Instant last = seconds == null ? null : Instant.ofEpochSecond(seconds);
+              all.add(new FailCountEntry(node.name(), resource, failCount.count(), last));
+            });
       }
       return all;
     }

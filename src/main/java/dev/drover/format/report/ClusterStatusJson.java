@@ -32,11 +32,10 @@ public final class ClusterStatusJson {
 
   /** Writes the complete status, and the readiness unless it is null. */
   public static String of(ClusterStatusData data, @Nullable ClusterReadiness readiness) {
-    return JsonObjectWriter.toJson(
-        json -> {
-          new ClusterStatusJson(json).write(data);
-          ReadinessJson.writeMember(json, readiness);
-        });
+    return JsonObjectWriter.toJson(json -> {
+      new ClusterStatusJson(json).write(data);
+      ReadinessJson.writeMember(json, readiness);
+    });
   }
 
   /** Writes only fail counts. */
@@ -48,11 +47,10 @@ public final class ClusterStatusJson {
   /** Writes only what is wrong, and the readiness unless it is null. */
   public static String ofProblems(
       List<ClusterProblem> problems, @Nullable ClusterReadiness readiness) {
-    return JsonObjectWriter.toJson(
-        json -> {
-          json.writeList("problems", problems, new ClusterStatusJson(json)::write);
-          ReadinessJson.writeMember(json, readiness);
-        });
+    return JsonObjectWriter.toJson(json -> {
+      json.writeList("problems", problems, new ClusterStatusJson(json)::write);
+      ReadinessJson.writeMember(json, readiness);
+    });
   }
 
   private void write(ClusterStatusData data) throws IOException {

@@ -192,12 +192,11 @@ public final class ClusterStatusReport {
     if (byNode.isEmpty()) {
       out.addItem("No failures");
     }
-    byNode.forEach(
-        (node, lines) -> {
-          out.openList("Node: " + node);
-          lines.forEach(out::addItem);
-          out.closeList();
-        });
+    byNode.forEach((node, lines) -> {
+      out.openList("Node: " + node);
+      lines.forEach(out::addItem);
+      out.closeList();
+    });
     writeSection(out);
   }
 
@@ -242,10 +241,8 @@ public final class ClusterStatusReport {
     String down =
         daemon.links().stream()
             .filter(link -> !link.isUp())
-            .map(
-                link ->
-                    "; %s down since %s"
-                        .formatted(link.address(), AssessmentReport.date(link.since())))
+            .map(link ->
+                "; %s down since %s".formatted(link.address(), AssessmentReport.date(link.since())))
             .collect(Collectors.joining());
     return daemon.node() + ": " + daemon.state() + version + down;
   }

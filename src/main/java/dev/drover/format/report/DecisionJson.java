@@ -75,11 +75,10 @@ public final class DecisionJson {
     decision.transition().dependencies().stream()
         .filter(ActionDependency::isInGraph)
         .sorted(Comparator.comparingInt(ActionDependency::before))
-        .forEach(
-            actionDependency ->
-                inputs
-                    .computeIfAbsent(actionDependency.after(), id -> new ArrayList<>())
-                    .add(actionDependency.before()));
+        .forEach(actionDependency ->
+            inputs
+                .computeIfAbsent(actionDependency.after(), id -> new ArrayList<>())
+                .add(actionDependency.before()));
     json.writeList(
         "actions",
         decision.transition().actions(),

@@ -59,19 +59,17 @@ final class ExaminationReport {
     Map<String, List<String>> nodesByReason = new TreeMap<>();
     states.stream()
         .filter(state -> state.subject() == null && state.verdict() == Verdict.ASSUMED)
-        .forEach(
-            state ->
-                nodesByReason
-                    .computeIfAbsent(state.detail(), first -> new ArrayList<>())
-                    .add(state.node()));
+        .forEach(state ->
+            nodesByReason
+                .computeIfAbsent(state.detail(), first -> new ArrayList<>())
+                .add(state.node()));
     StringBuilder text = new StringBuilder();
-    nodesByReason.forEach(
-        (reason, nodes) ->
-            text.append(
-                ProblemReport.paragraph(
-                    "The readiness of %s is assumed, not examined: %s."
-                        .formatted(ReadinessReport.join(nodes), reason),
-                    null)));
+    nodesByReason.forEach((reason, nodes) ->
+        text.append(
+            ProblemReport.paragraph(
+                "The readiness of %s is assumed, not examined: %s."
+                    .formatted(ReadinessReport.join(nodes), reason),
+                null)));
     List<String> unjudged =
         states.stream()
             .filter(state -> state.verdict() == Verdict.UNJUDGED)

@@ -53,11 +53,10 @@ public final class JsonObjectWriter {
 
   /** Writes the result of a command, which begins with the version of its format. */
   public static String toDocument(int format, MembersWriter members) {
-    return toJsonWithInlineLists(
-        json -> {
-          json.writeNumber("format", format);
-          members.write(json);
-        });
+    return toJsonWithInlineLists(json -> {
+      json.writeNumber("format", format);
+      members.write(json);
+    });
   }
 
   /** Writes one object as a single line. */

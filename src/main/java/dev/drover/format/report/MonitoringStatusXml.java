@@ -163,13 +163,12 @@ public final class MonitoringStatusXml {
       XmlElement element = XmlElement.of("node").with("name", node.name());
       byNode
           .getOrDefault(node.name(), Map.of())
-          .forEach(
-              (name, value) -> {
-                if (isShown(name)) {
-                  String masked = secrets.maskText(Secrets.maskValue(name, value));
-                  element.add("attribute").with("name", name).with("value", masked);
-                }
-              });
+          .forEach((name, value) -> {
+            if (isShown(name)) {
+              String masked = secrets.maskText(Secrets.maskValue(name, value));
+              element.add("attribute").with("name", name).with("value", masked);
+            }
+          });
       if (node.online() && !element.children().isEmpty()) {
         list.add(element);
       }

@@ -51,12 +51,11 @@ final class NodeSection {
         }
       }
     }
-    namesByTitle.forEach(
-        (title, names) -> {
-          if (names.length() > 0) {
-            out.addItem(title + ": [" + names + " ]");
-          }
-        });
+    namesByTitle.forEach((title, names) -> {
+      if (names.length() > 0) {
+        out.addItem(title + ": [" + names + " ]");
+      }
+    });
     out.closeList();
   }
 

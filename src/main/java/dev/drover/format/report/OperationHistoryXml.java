@@ -74,9 +74,8 @@ final class OperationHistoryXml {
     assessment
         .primitives()
         .filter(resource -> !resource.removed())
-        .forEach(
-            resource ->
-                thresholds.put(resource.baseName(), Score.parse(threshold, Score.INFINITY)));
+        .forEach(resource ->
+            thresholds.put(resource.baseName(), Score.parse(threshold, Score.INFINITY)));
     state.configuration().resources().forEach(resource -> addThresholds(resource, threshold));
   }
 
@@ -100,14 +99,13 @@ final class OperationHistoryXml {
             .addAll(shownOperations(history));
       }
       failCounts.keySet().forEach(resource -> operations.putIfAbsent(resource, List.of()));
-      operations.forEach(
-          (resource, shown) -> {
-            FailCount failCount = failCounts.get(resource);
-            if (!shown.isEmpty() || failCount != null) {
-              XmlElement history = element.add(resourceHistory(resource, failCount));
-              shown.forEach(operation -> history.add(operationHistory(operation)));
-            }
-          });
+      operations.forEach((resource, shown) -> {
+        FailCount failCount = failCounts.get(resource);
+        if (!shown.isEmpty() || failCount != null) {
+          XmlElement history = element.add(resourceHistory(resource, failCount));
+          shown.forEach(operation -> history.add(operationHistory(operation)));
+        }
+      });
       if (!element.children().isEmpty()) {
         list.add(element);
       }
@@ -133,9 +131,8 @@ final class OperationHistoryXml {
   private static List<OperationRecord> shownOperations(ResourceHistory history) {
     return history.operations().stream()
         .filter(operation -> operation.operation() != Task.NOTIFY)
-        .filter(
-            operation ->
-                !operation.recordsProbe() || operation.exitCode() != OcfExitCode.NOT_RUNNING)
+        .filter(operation ->
+            !operation.recordsProbe() || operation.exitCode() != OcfExitCode.NOT_RUNNING)
         .sorted(Comparator.comparingInt(OperationRecord::callId))
         .toList();
   }

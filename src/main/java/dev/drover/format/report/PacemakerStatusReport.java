@@ -65,10 +65,9 @@ public final class PacemakerStatusReport {
         assessment
             .resourcesNamed(resource)
             .flatMap(ResourceAssessment::primitives)
-            .flatMap(
-                primitive ->
-                    primitive.activeOn().stream()
-                        .map(node -> location(resource, node, primitive.roles().get(node))))
+            .flatMap(primitive ->
+                primitive.activeOn().stream()
+                    .map(node -> location(resource, node, primitive.roles().get(node))))
             .distinct()
             .sorted(NaturalOrder.NAMES)
             .toList();
@@ -86,11 +85,10 @@ public final class PacemakerStatusReport {
     assessment
         .primitives()
         .filter(primitive -> primitive.activeOn().contains(node.name()))
-        .forEach(
-            primitive -> {
-              roles.put(primitive.id(), primitive.role());
-              roles.put(primitive.baseName(), primitive.role());
-            });
+        .forEach(primitive -> {
+          roles.put(primitive.id(), primitive.role());
+          roles.put(primitive.baseName(), primitive.role());
+        });
     List<String> lines = new ArrayList<>();
     for (ResourceHistory history : node.history()) {
       Role role = roles.getOrDefault(history.resource(), Role.STOPPED);

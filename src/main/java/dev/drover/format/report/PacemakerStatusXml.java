@@ -155,10 +155,8 @@ public final class PacemakerStatusXml {
   XmlElement resources() {
     XmlElement list = XmlElement.of("resources");
     assessment.resources().stream()
-        .filter(
-            resource ->
-                !resource.removed()
-                    || resource.primitives().anyMatch(each -> each.role().isActive()))
+        .filter(resource ->
+            !resource.removed() || resource.primitives().anyMatch(each -> each.role().isActive()))
         .forEach(resource -> list.add(element(resource, resource.unique())));
     return list;
   }

@@ -61,12 +61,11 @@ public final class ReadinessReport {
     List<Risk> risks = findRisks(readiness).stream().filter(isShown).toList();
     risks.stream()
         .limit(MAX_RISKS)
-        .forEach(
-            risk ->
-                text.append(
-                    ProblemReport.paragraph(
-                        (risk.sentence + " " + risk.remedy.sentence()).strip(),
-                        ShellCommand.of(risk.remedy))));
+        .forEach(risk ->
+            text.append(
+                ProblemReport.paragraph(
+                    (risk.sentence + " " + risk.remedy.sentence()).strip(),
+                    ShellCommand.of(risk.remedy))));
     if (risks.size() > MAX_RISKS) {
       text.append(
           ProblemReport.paragraph(
@@ -129,11 +128,10 @@ public final class ReadinessReport {
         down.add(service.service());
       } else if (service.needsFailover()) {
         causesOf(service)
-            .forEach(
-                cause ->
-                    servicesByCause
-                        .computeIfAbsent(cause, first -> new ArrayList<>())
-                        .add(service.service()));
+            .forEach(cause ->
+                servicesByCause
+                    .computeIfAbsent(cause, first -> new ArrayList<>())
+                    .add(service.service()));
       }
     }
     List<Risk> risks = new ArrayList<>();
@@ -210,16 +208,14 @@ public final class ReadinessReport {
   /** Returns a line for each service and fault. */
   static List<String> listPredictions(ClusterReadiness readiness) {
     return readiness.services().stream()
-        .flatMap(
-            service ->
-                service.predictions().stream()
-                    .map(
-                        each ->
-                            "%s, %s: %s"
-                                .formatted(
-                                    service.service(),
-                                    describe(Set.of(each.trigger()), each.node()),
-                                    describeResult(each))))
+        .flatMap(service ->
+            service.predictions().stream()
+                .map(each ->
+                    "%s, %s: %s"
+                        .formatted(
+                            service.service(),
+                            describe(Set.of(each.trigger()), each.node()),
+                            describeResult(each))))
         .toList();
   }
 

@@ -99,13 +99,12 @@ public final class SubjectExplanationReport {
         "Promotion",
         explanation.nodes().stream()
             .filter(node -> node.promotionScore() != null)
-            .flatMap(
-                node ->
-                    rows(
-                        node.node(),
-                        node.promotionScore(),
-                        node.promotionParts(),
-                        node.promotionObstacle()))
+            .flatMap(node ->
+                rows(
+                    node.node(),
+                    node.promotionScore(),
+                    node.promotionParts(),
+                    node.promotionObstacle()))
             .toList());
     if (!explanation.causes().isEmpty()) {
       text.append("\nBecause:\n");
@@ -209,23 +208,20 @@ public final class SubjectExplanationReport {
       rows.add(List.of("", "not possible, because " + obstacle));
     }
     if (obstacle == null || score == null || !score.isMinusInfinity()) {
-      parts.forEach(
-          part ->
-              rows.add(
-                  List.of(
-                      (part.score().isPositive() ? "+" : "") + part.score(), part.description())));
+      parts.forEach(part ->
+          rows.add(
+              List.of((part.score().isPositive() ? "+" : "") + part.score(), part.description())));
     }
     if (rows.isEmpty()) {
       rows.add(List.of("", ""));
     }
     return IntStream.range(0, rows.size())
-        .mapToObj(
-            i ->
-                List.of(
-                    i == 0 ? node : "",
-                    i == 0 && score != null ? score.toString() : "",
-                    rows.get(i).get(0),
-                    rows.get(i).get(1)));
+        .mapToObj(i ->
+            List.of(
+                i == 0 ? node : "",
+                i == 0 && score != null ? score.toString() : "",
+                rows.get(i).get(0),
+                rows.get(i).get(1)));
   }
 
   private void writeScores(String heading, List<List<String>> rows) {

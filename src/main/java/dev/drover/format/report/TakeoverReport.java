@@ -40,9 +40,8 @@ final class TakeoverReport {
     readiness.services().stream()
         .filter(service -> service.takeover() != null && !service.isAtRisk())
         .sorted(Comparator.comparing(service -> recordOf(service).lastRun() != null))
-        .forEach(
-            service ->
-                groups.computeIfAbsent(keyOf(service), first -> new ArrayList<>()).add(service));
+        .forEach(service ->
+            groups.computeIfAbsent(keyOf(service), first -> new ArrayList<>()).add(service));
     // An operator must first repair what keeps the cluster from being ready.
     boolean mayAdvise =
         readiness.verdict() != ClusterReadiness.Verdict.NOT_READY

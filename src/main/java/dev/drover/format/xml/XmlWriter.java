@@ -42,11 +42,10 @@ public final class XmlWriter {
 
   /** Writes the start tag of an element with children. */
   public void startElement(XmlElement element) {
-    writeLine(
-        () -> {
-          writer.writeStartElement(element.name());
-          writeAttributes(element.attributes());
-        });
+    writeLine(() -> {
+      writer.writeStartElement(element.name());
+      writeAttributes(element.attributes());
+    });
     depth++;
   }
 
@@ -58,22 +57,20 @@ public final class XmlWriter {
 
   /** Writes an element without children. */
   private void writeEmptyElement(XmlElement element) {
-    writeLine(
-        () -> {
-          writer.writeEmptyElement(element.name());
-          writeAttributes(element.attributes());
-        });
+    writeLine(() -> {
+      writer.writeEmptyElement(element.name());
+      writeAttributes(element.attributes());
+    });
   }
 
   /** Writes an element that contains only text. */
   public void writeTextElement(XmlElement element, String text) {
-    writeLine(
-        () -> {
-          writer.writeStartElement(element.name());
-          writeAttributes(element.attributes());
-          writer.writeCharacters(withoutInvalidCharacters(text));
-          writer.writeEndElement();
-        });
+    writeLine(() -> {
+      writer.writeStartElement(element.name());
+      writeAttributes(element.attributes());
+      writer.writeCharacters(withoutInvalidCharacters(text));
+      writer.writeEndElement();
+    });
   }
 
   /** Writes an element with all of its descendants. */

@@ -102,11 +102,10 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
   /** Returns the position of a parameter, or of its resource if the parameter is not set there. */
   private Optional<TextPosition> findParameter(String resource, String parameter) {
     return findResource(resource)
-        .map(
-            found ->
-                entry(found, "parameters")
-                    .flatMap(values -> findKey(values, parameter))
-                    .orElseGet(found::position));
+        .map(found ->
+            entry(found, "parameters")
+                .flatMap(values -> findKey(values, parameter))
+                .orElseGet(found::position));
   }
 
   private Optional<TextPosition> findPosition(StateReference reference) {
@@ -140,18 +139,14 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
   private Optional<TextPosition> findResourceOption(YamlNode resource, String option) {
     return entry(resource, "options")
         .flatMap(options -> findKey(options, option))
-        .or(
-            () ->
-                entry(resource, "template")
-                    .flatMap(
-                        template ->
-                            entry(root, "templates")
-                                .flatMap(
-                                    all ->
-                                        findResource(
-                                            all, RESOURCE_KEYS, template.displayText().toString())))
-                    .flatMap(template -> entry(template, "options"))
-                    .flatMap(options -> findKey(options, option)));
+        .or(() ->
+            entry(resource, "template")
+                .flatMap(template ->
+                    entry(root, "templates")
+                        .flatMap(all ->
+                            findResource(all, RESOURCE_KEYS, template.displayText().toString())))
+                .flatMap(template -> entry(template, "options"))
+                .flatMap(options -> findKey(options, option)));
   }
 
   private void indexResource(YamlNode.Mapping map) {
@@ -223,13 +218,11 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
       case OPERATION ->
           findResource(subject)
               .flatMap(resource -> entry(resource, "operations"))
-              .flatMap(
-                  operations ->
-                      findKey(operations, part)
-                          .or(
-                              () ->
-                                  findResource(operations, List.of("operation"), part)
-                                      .map(YamlNode::position)));
+              .flatMap(operations ->
+                  findKey(operations, part)
+                      .or(() ->
+                          findResource(operations, List.of("operation"), part)
+                              .map(YamlNode::position)));
       case CONSTRAINT -> Optional.ofNullable(constraints.get(part));
       case RESOURCE -> findResource(part).map(YamlNode::position);
       case KEY -> contentOfSubject(finding).flatMap(content -> findKey(content, part));
@@ -257,14 +250,13 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
       case CLUSTER -> findKey(root, entry(root, "options").isPresent() ? "options" : "nodes");
       case NODE ->
           entry(root, "nodes")
-              .flatMap(
-                  nodes ->
-                      nodes instanceof YamlNode.Sequence list
-                          ? list.items().stream()
-                              .filter(item -> subject.contentEquals(item.displayText()))
-                              .findFirst()
-                              .map(YamlNode::position)
-                          : findKey(nodes, subject));
+              .flatMap(nodes ->
+                  nodes instanceof YamlNode.Sequence list
+                      ? list.items().stream()
+                          .filter(item -> subject.contentEquals(item.displayText()))
+                          .findFirst()
+                          .map(YamlNode::position)
+                      : findKey(nodes, subject));
       case RESOURCE -> findResource(subject).map(YamlNode::position);
     };
   }

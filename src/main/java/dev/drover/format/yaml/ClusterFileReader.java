@@ -270,13 +270,12 @@ public final class ClusterFileReader {
       MapReader tagReader = MapReader.openWithAnyKeys(node, "tags", problems);
       tagReader
           .entries()
-          .forEach(
-              (tag, field) -> {
-                tagReader.checkName(tag, field.keyPosition());
-                List<String> tagged = tagReader.names(tag, names::checkResourceOrNode);
-                names.addTemplateOrTag(tag, field.keyPosition());
-                tags.put(tag, tagged);
-              });
+          .forEach((tag, field) -> {
+            tagReader.checkName(tag, field.keyPosition());
+            List<String> tagged = tagReader.names(tag, names::checkResourceOrNode);
+            names.addTemplateOrTag(tag, field.keyPosition());
+            tags.put(tag, tagged);
+          });
     }
     return tags;
   }

@@ -110,12 +110,11 @@ public final class ClusterFileWriter {
         "alerts", nullIfEmpty(new AlertWriter(settingWriter).write(configuration.alerts())));
     YamlRenderer renderer = new YamlRenderer(YamlSource.NONE);
     StringJoiner text = new StringJoiner("\n", comments(), "");
-    sections.forEach(
-        (key, value) -> {
-          if (value != null) {
-            text.add(renderer.section(key, value, !ONE_LINE_PER_ITEM.contains(key)));
-          }
-        });
+    sections.forEach((key, value) -> {
+      if (value != null) {
+        text.add(renderer.section(key, value, !ONE_LINE_PER_ITEM.contains(key)));
+      }
+    });
     return text.toString();
   }
 
@@ -208,11 +207,9 @@ public final class ClusterFileWriter {
     MapBuilder map = new MapBuilder();
     configuration
         .tags()
-        .forEach(
-            (tag, tagged) ->
-                map.put(
-                    tag,
-                    YamlNodes.texts(tagged.stream().filter(id -> isWritten(tag, id)).toList())));
+        .forEach((tag, tagged) ->
+            map.put(
+                tag, YamlNodes.texts(tagged.stream().filter(id -> isWritten(tag, id)).toList())));
     return map.buildUnlessEmpty();
   }
 

@@ -98,9 +98,8 @@ public final class KnownNames {
     String prefix = name.substring(0, dash);
     return resources.values().stream()
         .filter(each -> each.container() != null && number < each.container().replicas())
-        .anyMatch(
-            each ->
-                prefix.equals(each.id()) || acceptContainer && prefix.equals(containerName(each)));
+        .anyMatch(each ->
+            prefix.equals(each.id()) || acceptContainer && prefix.equals(containerName(each)));
   }
 
   private static String containerName(ResourceConfig bundle) {

@@ -71,23 +71,21 @@ public final class MapReader {
   public static MapReader open(
       YamlNode node, String description, List<String> knownKeys, ProblemCollector problems) {
     MapReader mapReader = openWithAnyKeys(node, description, problems);
-    mapReader.entries.forEach(
-        (key, field) -> {
-          if (!knownKeys.contains(key)) {
-            String expected = "one of " + String.join(", ", knownKeys) + " in " + description;
-            String translated = WORDS_OF_PACEMAKER.get(key);
-            if (translated != null && knownKeys.contains(translated)) {
-              problems.add(
-                  field.keyPosition(), key, expected, SpellingSuggestion.didYouMean(translated));
-            } else if (knownKeys.containsAll(List.of("options", "parameters"))
-                && SettingReader.findResourcePlace(key) != null) {
-              problems.add(
-                  field.keyPosition(), key, expected, SettingReader.findResourcePlace(key));
-            } else {
-              problems.addUnknownWord(field.keyPosition(), key, expected, knownKeys);
-            }
-          }
-        });
+    mapReader.entries.forEach((key, field) -> {
+      if (!knownKeys.contains(key)) {
+        String expected = "one of " + String.join(", ", knownKeys) + " in " + description;
+        String translated = WORDS_OF_PACEMAKER.get(key);
+        if (translated != null && knownKeys.contains(translated)) {
+          problems.add(
+              field.keyPosition(), key, expected, SpellingSuggestion.didYouMean(translated));
+        } else if (knownKeys.containsAll(List.of("options", "parameters"))
+            && SettingReader.findResourcePlace(key) != null) {
+          problems.add(field.keyPosition(), key, expected, SettingReader.findResourcePlace(key));
+        } else {
+          problems.addUnknownWord(field.keyPosition(), key, expected, knownKeys);
+        }
+      }
+    });
     return mapReader;
   }
 
@@ -103,19 +101,18 @@ public final class MapReader {
     }
     Map<String, YamlNode.Entry> entries = new LinkedHashMap<>();
     map.entries()
-        .forEach(
-            (key, field) -> {
-              String current = currentKeys.getOrDefault(key, key);
-              if (!current.equals(key) && map.entries().containsKey(current)) {
-                problems.add(
-                    field.keyPosition(),
-                    key,
-                    "only its current name `" + current + "`",
-                    "merge the two into `" + current + "`");
-              } else {
-                entries.put(current, field);
-              }
-            });
+        .forEach((key, field) -> {
+          String current = currentKeys.getOrDefault(key, key);
+          if (!current.equals(key) && map.entries().containsKey(current)) {
+            problems.add(
+                field.keyPosition(),
+                key,
+                "only its current name `" + current + "`",
+                "merge the two into `" + current + "`");
+          } else {
+            entries.put(current, field);
+          }
+        });
     return new YamlNode.Mapping(entries, map.position());
   }
 
@@ -316,17 +313,16 @@ public final class MapReader {
 
   private Map<String, String> textsWithEmpty(boolean mayBeMissing) {
     Map<String, String> texts = new LinkedHashMap<>();
-    entries.forEach(
-        (key, field) -> {
-          boolean empty =
-              field.value() instanceof YamlNode.Scalar text
-                  && text.value().isEmpty()
-                  && (mayBeMissing || !text.isMissing());
-          String value = empty ? "" : text(key);
-          if (value != null) {
-            texts.put(key, value);
-          }
-        });
+    entries.forEach((key, field) -> {
+      boolean empty =
+          field.value() instanceof YamlNode.Scalar text
+              && text.value().isEmpty()
+              && (mayBeMissing || !text.isMissing());
+      String value = empty ? "" : text(key);
+      if (value != null) {
+        texts.put(key, value);
+      }
+    });
     return texts;
   }
 

@@ -64,9 +64,8 @@ final class MemoryReader {
         .forEach(this::readAttribute);
     List<RememberedStart> starts =
         open(memory, "starts", "a start", "resource", "on", "at").stream()
-            .map(
-                entry ->
-                    new RememberedStart(primitive(entry.map), node(entry.map, "on"), entry.time))
+            .map(entry ->
+                new RememberedStart(primitive(entry.map), node(entry.map, "on"), entry.time))
             .toList();
     return ClusterMemory.of(fencings, locations, attributes).withStarts(starts);
   }

@@ -67,13 +67,11 @@ public final class OperationReader {
     } else if (node != null) {
       MapReader.openWithAnyKeys(node, "operations", problems)
           .entries()
-          .forEach(
-              (name, field) -> {
-                checkName(name, field.keyPosition());
-                operations.add(
-                    builder.locate(
-                        readOperation(field.value(), name, resource), field.keyPosition()));
-              });
+          .forEach((name, field) -> {
+            checkName(name, field.keyPosition());
+            operations.add(
+                builder.locate(readOperation(field.value(), name, resource), field.keyPosition()));
+          });
     }
     return node == null ? operations : withoutRepetitions(operations, node);
   }

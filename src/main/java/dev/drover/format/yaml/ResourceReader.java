@@ -232,9 +232,8 @@ final class ResourceReader {
     containerReader.requiredText("image");
     Map<String, String> attributes = new LinkedHashMap<>(MapReader.texts(containerReader));
     attributes.remove("engine");
-    attributes.forEach(
-        (name, value) ->
-            settingReader.checkInstanceCount(name, value, containerReader.valuePosition(name)));
+    attributes.forEach((name, value) ->
+        settingReader.checkInstanceCount(name, value, containerReader.valuePosition(name)));
     ContainerConfig config =
         new ContainerConfig(
             engine,

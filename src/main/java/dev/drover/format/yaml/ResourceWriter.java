@@ -51,9 +51,8 @@ final class ResourceWriter {
       templates.put(
           template.id(), inheritedPart(template, users.getOrDefault(template.id(), List.of())));
     }
-    users.forEach(
-        (template, primitives) ->
-            templates.computeIfAbsent(template, id -> common(id, primitives)));
+    users.forEach((template, primitives) ->
+        templates.computeIfAbsent(template, id -> common(id, primitives)));
   }
 
   /** Returns a template without the sets that each primitive must keep because of their scores. */
@@ -138,11 +137,10 @@ final class ResourceWriter {
 
   List<YamlNode> writeTemplates() {
     return templates.values().stream()
-        .map(
-            template -> {
-              MapBuilder map = new MapBuilder().put("template", template.id());
-              return putPrimitive(map.put("agent", agent(template)), template).build();
-            })
+        .map(template -> {
+          MapBuilder map = new MapBuilder().put("template", template.id());
+          return putPrimitive(map.put("agent", agent(template)), template).build();
+        })
         .toList();
   }
 
@@ -261,12 +259,11 @@ final class ResourceWriter {
     if (operations.stream().map(OperationConfig::name).distinct().count() < operations.size()) {
       return YamlNodes.list(
           operations.stream()
-              .map(
-                  operation ->
-                      new MapBuilder()
-                          .put("operation", operation.name())
-                          .putAll(operation(operation, primitive.id()))
-                          .build())
+              .map(operation ->
+                  new MapBuilder()
+                      .put("operation", operation.name())
+                      .putAll(operation(operation, primitive.id()))
+                      .build())
               .toList());
     }
     MapBuilder map = new MapBuilder();
@@ -294,10 +291,9 @@ final class ResourceWriter {
     List<SettingSet> meta = SettingWriter.simplify(operation.meta());
     boolean needsOptions =
         meta.stream()
-            .anyMatch(
-                set ->
-                    set.condition() != null
-                        || set.values().keySet().stream().anyMatch(OptionCatalogue::isCustom));
+            .anyMatch(set ->
+                set.condition() != null
+                    || set.values().keySet().stream().anyMatch(OptionCatalogue::isCustom));
     Map<String, String> attributes = new LinkedHashMap<>(operation.attributes());
     if (!needsOptions) {
       meta.forEach(set -> set.values().forEach(attributes::putIfAbsent));
@@ -324,16 +320,15 @@ final class ResourceWriter {
           new MapBuilder().put("engine", config.engine().equals("podman") ? null : config.engine());
       config
           .attributes()
-          .forEach(
-              (name, value) -> {
-                if (ResourceReader.CONTAINER_KEYS.contains(name)) {
-                  container.put(name, value);
-                } else if (!name.equals("id")) {
-                  omissions.add(
-                      "the container attribute %s of %s: Drover does not know it"
-                          .formatted(name, bundle.id()));
-                }
-              });
+          .forEach((name, value) -> {
+            if (ResourceReader.CONTAINER_KEYS.contains(name)) {
+              container.put(name, value);
+            } else if (!name.equals("id")) {
+              omissions.add(
+                  "the container attribute %s of %s: Drover does not know it"
+                      .formatted(name, bundle.id()));
+            }
+          });
       map.put("container", container.build())
           .put("network", withoutId(config.network()).buildUnlessEmpty())
           .put("ports", mappings(config.ports()))

@@ -94,60 +94,57 @@ public final class SettingReader {
   private Map<String, String> checkOptions(MapReader mapReader, OptionScope... scopes) {
     OptionCatalogue catalogue = OptionCatalogue.load();
     Map<String, String> values = MapReader.texts(mapReader);
-    values.replaceAll(
-        (name, value) -> {
-          Optional<OptionDefinition> option =
-              catalogue.find(name, scopes).or(() -> FormerOptionNames.find(name, scopes));
-          if (option.isPresent()) {
-            return readValue(option.get(), value, mapReader.valuePosition(name));
-          }
-          if (OptionCatalogue.isCustom(name)) {
-            // It stays as it is written, but the rules of a policy could misread it.
-            CompoundDuration.simplifyValues(value);
-          } else {
-            addUnknownOption(mapReader, name, scopes);
-          }
-          return value;
-        });
+    values.replaceAll((name, value) -> {
+      Optional<OptionDefinition> option =
+          catalogue.find(name, scopes).or(() -> FormerOptionNames.find(name, scopes));
+      if (option.isPresent()) {
+        return readValue(option.get(), value, mapReader.valuePosition(name));
+      }
+      if (OptionCatalogue.isCustom(name)) {
+        // It stays as it is written, but the rules of a policy could misread it.
+        CompoundDuration.simplifyValues(value);
+      } else {
+        addUnknownOption(mapReader, name, scopes);
+      }
+      return value;
+    });
     return withCurrentNames(values, mapReader, scopes);
   }
 
   private Map<String, String> withCurrentNames(
       Map<String, String> values, MapReader mapReader, OptionScope... scopes) {
     Map<String, String> renamed = new LinkedHashMap<>();
-    values.forEach(
-        (name, value) -> {
-          String current =
-              FormerOptionNames.find(name, scopes).map(OptionDefinition::name).orElse(name);
-          if (!current.equals(name) && values.containsKey(current)) {
-            problems.add(
-                keyPosition(mapReader, name),
-                name,
-                "each option only once",
-                "remove it, because `%s` is the same option".formatted(current));
-          }
-          renamed.put(current, value);
-        });
+    values.forEach((name, value) -> {
+      String current =
+          FormerOptionNames.find(name, scopes).map(OptionDefinition::name).orElse(name);
+      if (!current.equals(name) && values.containsKey(current)) {
+        problems.add(
+            keyPosition(mapReader, name),
+            name,
+            "each option only once",
+            "remove it, because `%s` is the same option".formatted(current));
+      }
+      renamed.put(current, value);
+    });
     return renamed;
   }
 
   private Map<String, String> checkReservedNames(MapReader mapReader, OptionScope... scopes) {
     Map<String, String> values = mapReader.textsWithQuotedEmpty();
-    values.replaceAll(
-        (name, value) -> {
-          Optional<OptionDefinition> option = OptionCatalogue.load().find(name, scopes);
-          if (option.isPresent()) {
-            return readValue(option.get(), value, mapReader.valuePosition(name));
-          }
-          if (name.startsWith("pcmk_") && List.of(scopes).contains(OptionScope.FENCE_DEVICE)) {
-            addUnknownOption(mapReader, name, scopes);
-          }
-          if (name.equals(RECONNECT_INTERVAL)) {
-            // It stays as it is written, because another text would restart the resource.
-            CompoundDuration.simplifyValues(value);
-          }
-          return value;
-        });
+    values.replaceAll((name, value) -> {
+      Optional<OptionDefinition> option = OptionCatalogue.load().find(name, scopes);
+      if (option.isPresent()) {
+        return readValue(option.get(), value, mapReader.valuePosition(name));
+      }
+      if (name.startsWith("pcmk_") && List.of(scopes).contains(OptionScope.FENCE_DEVICE)) {
+        addUnknownOption(mapReader, name, scopes);
+      }
+      if (name.equals(RECONNECT_INTERVAL)) {
+        // It stays as it is written, because another text would restart the resource.
+        CompoundDuration.simplifyValues(value);
+      }
+      return value;
+    });
     return values;
   }
 
@@ -178,9 +175,8 @@ public final class SettingReader {
 
   void checkInstanceCount(String name, String value, TextPosition position) {
     OptionMistake.ofInstanceCount(name, value)
-        .ifPresent(
-            mistake ->
-                problems.addUnlessStored(position, mistake.found(), mistake.expected(), null));
+        .ifPresent(mistake ->
+            problems.addUnlessStored(position, mistake.found(), mistake.expected(), null));
   }
 
   private void addUnknownOption(MapReader mapReader, String name, OptionScope... scopes) {

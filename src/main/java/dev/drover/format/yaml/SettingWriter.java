@@ -52,14 +52,13 @@ final class SettingWriter {
     Map<String, String> values = new LinkedHashMap<>();
     for (SettingSet set : sorted) {
       set.values()
-          .forEach(
-              (name, value) -> {
-                if (value.equalsIgnoreCase(DEFAULT_MARKER)) {
-                  values.remove(name);
-                } else {
-                  values.putIfAbsent(name, value);
-                }
-              });
+          .forEach((name, value) -> {
+            if (value.equalsIgnoreCase(DEFAULT_MARKER)) {
+              values.remove(name);
+            } else {
+              values.putIfAbsent(name, value);
+            }
+          });
     }
     return values.isEmpty()
         ? List.of()
@@ -88,16 +87,15 @@ final class SettingWriter {
         sets,
         values -> {
           Map<String, String> checked = new LinkedHashMap<>();
-          values.forEach(
-              (name, value) -> {
-                boolean isDefined = OptionCatalogue.load().find(name, scopes).isPresent();
-                boolean isReserved = scopes.length > 0 && name.startsWith("pcmk_");
-                if (isDefined || isReserved) {
-                  checked.putAll(checkedOptions(Map.of(name, value), owner, scopes));
-                } else {
-                  checked.put(name, value);
-                }
-              });
+          values.forEach((name, value) -> {
+            boolean isDefined = OptionCatalogue.load().find(name, scopes).isPresent();
+            boolean isReserved = scopes.length > 0 && name.startsWith("pcmk_");
+            if (isDefined || isReserved) {
+              checked.putAll(checkedOptions(Map.of(name, value), owner, scopes));
+            } else {
+              checked.put(name, value);
+            }
+          });
           return checked;
         });
   }
@@ -156,29 +154,22 @@ final class SettingWriter {
   Map<String, String> checkedOptions(
       Map<String, String> values, String owner, OptionScope... scopes) {
     Map<String, String> checked = new LinkedHashMap<>();
-    values.forEach(
-        (name, value) -> {
-          Optional<OptionDefinition> option = OptionCatalogue.load().find(name, scopes);
-          Optional<String> accepted = option.flatMap(found -> found.normalize(value));
-          if (OptionCatalogue.isCustom(name)) {
-            checked.put(name, value);
-          } else if (accepted.isPresent()) {
-            checked.put(name, accepted.get());
-          } else if (omissions.keepsInvalidParts()) {
-            checked.put(name, value);
-          } else {
-            omissions.add(
-                option.isPresent()
-                    ? "the option "
-                        + name
-                        + " of "
-                        + owner
-                        + ": the value `"
-                        + value
-                        + "` is invalid"
-                    : "the option " + name + " of " + owner + ": Drover does not know it");
-          }
-        });
+    values.forEach((name, value) -> {
+      Optional<OptionDefinition> option = OptionCatalogue.load().find(name, scopes);
+      Optional<String> accepted = option.flatMap(found -> found.normalize(value));
+      if (OptionCatalogue.isCustom(name)) {
+        checked.put(name, value);
+      } else if (accepted.isPresent()) {
+        checked.put(name, accepted.get());
+      } else if (omissions.keepsInvalidParts()) {
+        checked.put(name, value);
+      } else {
+        omissions.add(
+            option.isPresent()
+                ? "the option " + name + " of " + owner + ": the value `" + value + "` is invalid"
+                : "the option " + name + " of " + owner + ": Drover does not know it");
+      }
+    });
     return checked;
   }
 }

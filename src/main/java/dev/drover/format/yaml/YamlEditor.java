@@ -197,14 +197,13 @@ public final class YamlEditor {
     List<String> keys = List.copyOf(old.entries().keySet());
     List<Part> parts = new ArrayList<>();
     old.entries()
-        .forEach(
-            (key, entry) ->
-                parts.add(
-                    new Part(
-                        entry.value(),
-                        source.keyStart(entry),
-                        source.extent(entry.value()).end(),
-                        edited.entries().containsKey(key))));
+        .forEach((key, entry) ->
+            parts.add(
+                new Part(
+                    entry.value(),
+                    source.keyStart(entry),
+                    source.extent(entry.value()).end(),
+                    edited.entries().containsKey(key))));
     YamlPartList partList = createParts(parts, form);
     partList.deleteRemoved();
     int column = source.column(parts.get(0).start());

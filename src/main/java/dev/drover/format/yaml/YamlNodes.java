@@ -102,14 +102,13 @@ public final class YamlNodes {
     Map<String, Entry> entries = new LinkedHashMap<>();
     int place = order.indexOf(key);
     map.entries()
-        .forEach(
-            (existingKey, existing) -> {
-              boolean isLater = place >= 0 && order.indexOf(existingKey) > place;
-              if (isLater && !map.entries().containsKey(key)) {
-                entries.putIfAbsent(key, entry);
-              }
-              entries.put(existingKey, existing);
-            });
+        .forEach((existingKey, existing) -> {
+          boolean isLater = place >= 0 && order.indexOf(existingKey) > place;
+          if (isLater && !map.entries().containsKey(key)) {
+            entries.putIfAbsent(key, entry);
+          }
+          entries.put(existingKey, existing);
+        });
     entries.put(key, entry);
     return new Mapping(entries, map.position());
   }

@@ -95,15 +95,14 @@ public record CheckConfig(String name, Map<String, String> settings) {
   /** Returns the checks among the options of a resource, including examinations. */
   public static List<CheckConfig> allIn(Map<String, String> options) {
     Map<String, Map<String, String>> checks = new TreeMap<>();
-    options.forEach(
-        (option, value) -> {
-          int dot = option.startsWith(PREFIX) ? option.indexOf('.', PREFIX.length()) : -1;
-          if (dot > 0) {
-            String name = option.substring(PREFIX.length(), dot);
-            String key = option.substring(dot + 1);
-            checks.computeIfAbsent(name, first -> new LinkedHashMap<>()).put(key, value);
-          }
-        });
+    options.forEach((option, value) -> {
+      int dot = option.startsWith(PREFIX) ? option.indexOf('.', PREFIX.length()) : -1;
+      if (dot > 0) {
+        String name = option.substring(PREFIX.length(), dot);
+        String key = option.substring(dot + 1);
+        checks.computeIfAbsent(name, first -> new LinkedHashMap<>()).put(key, value);
+      }
+    });
     return checks.entrySet().stream().map(e -> new CheckConfig(e.getKey(), e.getValue())).toList();
   }
 
@@ -167,12 +166,11 @@ public record CheckConfig(String name, Map<String, String> settings) {
   /** Returns the headers that an HTTP check adds to its request, sorted by name. */
   public Map<String, String> headers() {
     Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    settings.forEach(
-        (key, value) -> {
-          if (key.startsWith(HEADER_PREFIX)) {
-            headers.put(key.substring(HEADER_PREFIX.length()), value);
-          }
-        });
+    settings.forEach((key, value) -> {
+      if (key.startsWith(HEADER_PREFIX)) {
+        headers.put(key.substring(HEADER_PREFIX.length()), value);
+      }
+    });
     return headers;
   }
 
@@ -180,10 +178,9 @@ public record CheckConfig(String name, Map<String, String> settings) {
   public boolean acceptsStatus(int status) {
     return Stream.of(settings.getOrDefault("status", "200-299").split(",", -1))
         .map(range -> range.strip().split("-", -1))
-        .anyMatch(
-            ends ->
-                Integer.parseInt(ends[0]) <= status
-                    && status <= Integer.parseInt(ends[ends.length - 1]));
+        .anyMatch(ends ->
+            Integer.parseInt(ends[0]) <= status
+                && status <= Integer.parseInt(ends[ends.length - 1]));
   }
 
   /** Returns the host of an HTTP or TCP check without brackets; empty for any other check. */
@@ -222,9 +219,8 @@ public record CheckConfig(String name, Map<String, String> settings) {
   /** Returns how far the value may be behind; for a block time, in milliseconds. */
   public Optional<Long> maxBehind() {
     return Optional.ofNullable(settings.get(MAX_BEHIND))
-        .map(
-            text ->
-                readsBlockTime() ? DurationParser.parseMillisOrZero(text) : Long.parseLong(text));
+        .map(text ->
+            readsBlockTime() ? DurationParser.parseMillisOrZero(text) : Long.parseLong(text));
   }
 
   public int failures() {

@@ -23,9 +23,8 @@ public record ClientEndpoint(String resource, String address) {
       Collection<String> primitives, Configuration configuration) {
     return configuration
         .allResources()
-        .filter(
-            resource ->
-                resource.selfAndDescendants().anyMatch(part -> primitives.contains(part.id())))
+        .filter(resource ->
+            resource.selfAndDescendants().anyMatch(part -> primitives.contains(part.id())))
         .flatMap(resource -> of(resource).stream())
         .toList();
   }

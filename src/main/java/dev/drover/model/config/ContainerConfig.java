@@ -122,26 +122,24 @@ public record ContainerConfig(
   /** Returns the port mappings in the order of the configuration. */
   public List<PortMapping> mappedPorts() {
     return ports.stream()
-        .map(
-            map -> {
-              String port = map.get("port");
-              return port == null
-                  ? new PortMapping(map.get("range"), map.get("range"))
-                  : new PortMapping(port, map.getOrDefault("internal-port", port));
-            })
+        .map(map -> {
+          String port = map.get("port");
+          return port == null
+              ? new PortMapping(map.get("range"), map.get("range"))
+              : new PortMapping(port, map.getOrDefault("internal-port", port));
+        })
         .toList();
   }
 
   /** Returns the storage mappings in the order of the configuration. */
   public List<StorageMapping> mounts() {
     return storage.stream()
-        .map(
-            map ->
-                new StorageMapping(
-                    map.get("source-dir"),
-                    map.get("source-dir-root"),
-                    map.get("target-dir"),
-                    map.get("options")))
+        .map(map ->
+            new StorageMapping(
+                map.get("source-dir"),
+                map.get("source-dir-root"),
+                map.get("target-dir"),
+                map.get("options")))
         .toList();
   }
 

@@ -21,22 +21,18 @@ public final class DefaultOrderActions {
       return configuration.orders();
     }
     return configuration.orders().stream()
-        .map(
-            order ->
-                dependsOnFormat(order, configuration)
-                    ? order.withThenAction(Task.START.text())
-                    : order)
+        .map(order ->
+            dependsOnFormat(order, configuration) ? order.withThenAction(Task.START.text()) : order)
         .toList();
   }
 
   /** Returns the orders of a configuration so that a cluster file and a CIB read them alike. */
   static List<OrderConstraint> stateAll(Configuration configuration) {
     return resolve(configuration).stream()
-        .map(
-            order ->
-                dependsOnFormat(order, configuration)
-                    ? order.withThenAction(order.firstAction())
-                    : order)
+        .map(order ->
+            dependsOnFormat(order, configuration)
+                ? order.withThenAction(order.firstAction())
+                : order)
         .toList();
   }
 

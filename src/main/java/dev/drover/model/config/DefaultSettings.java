@@ -85,9 +85,8 @@ public final class DefaultSettings {
     }
     if (!SettingSet.combine(configuration.operationDefaults()).containsKey(ON_FAIL)) {
       configuration.resources().stream()
-          .map(
-              outermost ->
-                  outermost.selfAndDescendants().filter(DefaultSettings::runsService).toList())
+          .map(outermost ->
+              outermost.selfAndDescendants().filter(DefaultSettings::runsService).toList())
           .filter(primitives -> primitives.size() == 1)
           .map(primitives -> primitives.get(0))
           .filter(each -> sidecars.contains(each.id()) && !search.isStopAwaited(each))
@@ -185,10 +184,8 @@ public final class DefaultSettings {
   /** Whether a primitive has checks or role commands, which give it monitors even in a CIB. */
   public static boolean needsMonitorAtOnce(Map<String, String> options) {
     return options.keySet().stream()
-        .anyMatch(
-            name ->
-                name.startsWith(RoleCommand.PREFIX)
-                    || CheckOptions.belongsToMonitor(name, options));
+        .anyMatch(name ->
+            name.startsWith(RoleCommand.PREFIX) || CheckOptions.belongsToMonitor(name, options));
   }
 
   private static void addMonitorIfMissing(

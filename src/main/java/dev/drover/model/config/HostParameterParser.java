@@ -59,15 +59,14 @@ public final class HostParameterParser {
   public static Map<String, Duration> parseDurations(String text, Consumer<String> invalidEntry) {
     Map<String, Duration> durations = new LinkedHashMap<>();
     parseMap(text, invalidEntry)
-        .forEach(
-            (node, value) -> {
-              OptionalLong millis = DurationParser.parseMillis(value);
-              if (millis.isPresent()) {
-                durations.put(node.toLowerCase(Locale.ROOT), Duration.ofMillis(millis.getAsLong()));
-              } else {
-                invalidEntry.accept(node + ":" + value);
-              }
-            });
+        .forEach((node, value) -> {
+          OptionalLong millis = DurationParser.parseMillis(value);
+          if (millis.isPresent()) {
+            durations.put(node.toLowerCase(Locale.ROOT), Duration.ofMillis(millis.getAsLong()));
+          } else {
+            invalidEntry.accept(node + ":" + value);
+          }
+        });
     return durations;
   }
 }

@@ -15,10 +15,9 @@ public record ResourceCheck(String resource, CheckConfig check) {
   public static Stream<ResourceCheck> within(ResourceConfig resource) {
     return resource
         .selfAndDescendants()
-        .flatMap(
-            each ->
-                CheckConfig.allIn(SettingSet.combine(each.meta())).stream()
-                    .map(check -> new ResourceCheck(each.id(), check)));
+        .flatMap(each ->
+            CheckConfig.allIn(SettingSet.combine(each.meta())).stream()
+                .map(check -> new ResourceCheck(each.id(), check)));
   }
 
   /** Returns the checks that a change adds, or whose settings it changes. */

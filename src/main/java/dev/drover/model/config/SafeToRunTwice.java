@@ -108,10 +108,9 @@ public final class SafeToRunTwice {
       outermost
           .selfAndDescendants()
           .filter(each -> isMentioned(each.meta()))
-          .forEach(
-              each ->
-                  findObjection(each, outermost, configuration)
-                      .ifPresent(expected -> mistakes.add(new Mistake(each.id(), expected))));
+          .forEach(each ->
+              findObjection(each, outermost, configuration)
+                  .ifPresent(expected -> mistakes.add(new Mistake(each.id(), expected))));
     }
     return mistakes;
   }

@@ -58,12 +58,11 @@ public record ClusterAssessment(
   /** Whether a primitive is promoted on a node, or is active there if it has no such role. */
   private boolean serves(String primitive, String node) {
     return resources.stream()
-        .anyMatch(
-            root ->
-                root.primitives()
-                    .filter(each -> each.baseName().equals(primitive) && !each.failed())
-                    .map(each -> each.roles().getOrDefault(node, Role.STOPPED))
-                    .anyMatch(role -> root.promotable() ? role == Role.PROMOTED : role.isActive()));
+        .anyMatch(root ->
+            root.primitives()
+                .filter(each -> each.baseName().equals(primitive) && !each.failed())
+                .map(each -> each.roles().getOrDefault(node, Role.STOPPED))
+                .anyMatch(role -> root.promotable() ? role == Role.PROMOTED : role.isActive()));
   }
 
   /** Returns this assessment with other problems of nodes. */

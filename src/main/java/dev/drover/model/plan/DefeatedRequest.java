@@ -45,11 +45,10 @@ public record DefeatedRequest(
   /** Whether a list has the same request for all these primitives, whatever hold prevents it. */
   public boolean isAmong(List<DefeatedRequest> others) {
     return others.stream()
-        .anyMatch(
-            other ->
-                kind == other.kind
-                    && node.equals(other.node)
-                    && other.primitives.containsAll(primitives));
+        .anyMatch(other ->
+            kind == other.kind
+                && node.equals(other.node)
+                && other.primitives.containsAll(primitives));
   }
 
   /** Whether the request is about one of these primitives, named without instance numbers. */

@@ -142,12 +142,10 @@ public record JudgedExaminations(List<JudgedFault> faults) {
   JudgedExaminations withReportsOnlyOf(BiPredicate<String, String> serves) {
     return new JudgedExaminations(
         faults.stream()
-            .map(
-                each ->
-                    each.fault.concernsServing()
-                            && !serves.test(each.subject().resource(), each.node)
-                        ? new JudgedFault(each.node, each.fault, false, false, each.excuse)
-                        : each)
+            .map(each ->
+                each.fault.concernsServing() && !serves.test(each.subject().resource(), each.node)
+                    ? new JudgedFault(each.node, each.fault, false, false, each.excuse)
+                    : each)
             .toList());
   }
 }

@@ -49,10 +49,9 @@ public record ChainTimes(
             new SignerEnd(now + offsetOf(machine), machine, null));
     Stream<SignerEnd> byBlocks =
         sightings.entrySet().stream()
-            .flatMap(
-                node ->
-                    node.getValue().stream()
-                        .map(block -> new SignerEnd(block.chainTimeAt(now), node.getKey(), block)));
+            .flatMap(node ->
+                node.getValue().stream()
+                    .map(block -> new SignerEnd(block.chainTimeAt(now), node.getKey(), block)));
     return Stream.concat(byClocks, byBlocks)
         .max(Comparator.comparingLong(SignerEnd::time))
         .orElseThrow();

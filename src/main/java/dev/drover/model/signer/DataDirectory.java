@@ -68,9 +68,7 @@ public record DataDirectory(String path, DatabaseLayout layout) {
     return Stream.of(DatabaseLayout.values())
         .filter(layout -> layout.name().equals(variables.get(LAYOUT)))
         .findFirst()
-        .flatMap(
-            layout ->
-                Optional.ofNullable(variables.get(PATH))
-                    .map(path -> new DataDirectory(path, layout)));
+        .flatMap(layout ->
+            Optional.ofNullable(variables.get(PATH)).map(path -> new DataDirectory(path, layout)));
   }
 }

@@ -51,14 +51,13 @@ public record Claim(
   /** Returns the claims of the matching primitives in the flags of a node. */
   static List<Claim> of(Map<String, String> flags, Predicate<String> primitives) {
     List<Claim> claims = new ArrayList<>();
-    flags.forEach(
-        (flag, value) -> {
-          int dash = flag.startsWith(PREFIX) ? flag.indexOf('-', PREFIX.length()) : -1;
-          if (dash >= 0 && primitives.test(flag.substring(dash + 1))) {
-            String number = flag.substring(PREFIX.length(), dash);
-            claims.add(parse(new InstanceName(flag.substring(dash + 1), number).toString(), value));
-          }
-        });
+    flags.forEach((flag, value) -> {
+      int dash = flag.startsWith(PREFIX) ? flag.indexOf('-', PREFIX.length()) : -1;
+      if (dash >= 0 && primitives.test(flag.substring(dash + 1))) {
+        String number = flag.substring(PREFIX.length(), dash);
+        claims.add(parse(new InstanceName(flag.substring(dash + 1), number).toString(), value));
+      }
+    });
     return claims;
   }
 

@@ -57,12 +57,11 @@ public final class DatabaseMismatch {
   private static Optional<String> findOfFollower(SignerConfig signer, NodeState node) {
     return signer.followers().stream()
         .filter(follower -> !follower.equals(signer.resource()))
-        .flatMap(
-            follower ->
-                DatabaseUse.of(follower, node)
-                    .filter(DatabaseUse::isMismatch)
-                    .map(use -> use.describeMismatch(follower, node.name(), signer.dataDirectory()))
-                    .stream())
+        .flatMap(follower ->
+            DatabaseUse.of(follower, node)
+                .filter(DatabaseUse::isMismatch)
+                .map(use -> use.describeMismatch(follower, node.name(), signer.dataDirectory()))
+                .stream())
         .findFirst();
   }
 

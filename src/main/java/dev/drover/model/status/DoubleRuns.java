@@ -24,10 +24,9 @@ public final class DoubleRuns {
         names.stream().map(InstanceName::primitiveOf).collect(Collectors.toSet());
     return memory.withConditions(
         memory.trackedConditions().stream()
-            .filter(
-                each ->
-                    !isDoubleRun(each.toFact())
-                        || !primitives.contains(InstanceName.primitiveOf(each.subject())))
+            .filter(each ->
+                !isDoubleRun(each.toFact())
+                    || !primitives.contains(InstanceName.primitiveOf(each.subject())))
             .toList());
   }
 }

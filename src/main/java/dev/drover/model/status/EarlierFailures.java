@@ -86,9 +86,8 @@ public final class EarlierFailures {
 
   private boolean hasStartedSince(String primitive) {
     return status.memory().lastStarts().stream()
-        .anyMatch(
-            start ->
-                InstanceName.primitiveOf(start.resource()).equals(primitive)
-                    && start.time() > defaults.since());
+        .anyMatch(start ->
+            InstanceName.primitiveOf(start.resource()).equals(primitive)
+                && start.time() > defaults.since());
   }
 }

@@ -47,9 +47,8 @@ public record FailCount(Score count, @Nullable Long lastFailure) {
    */
   public static Map<String, String> withOperations(Map<String, String> attributes) {
     Map<String, String> named = new LinkedHashMap<>();
-    attributes.forEach(
-        (name, value) ->
-            named.put(WITHOUT_OPERATION.matcher(name).replaceFirst("$0#monitor_0"), value));
+    attributes.forEach((name, value) ->
+        named.put(WITHOUT_OPERATION.matcher(name).replaceFirst("$0#monitor_0"), value));
     return named;
   }
 
@@ -57,13 +56,12 @@ public record FailCount(Score count, @Nullable Long lastFailure) {
   public static Map<String, String> attributesOf(
       Predicate<String> primitives, Map<String, String> attributes) {
     Map<String, String> failures = new LinkedHashMap<>();
-    attributes.forEach(
-        (name, value) -> {
-          Matcher matcher = ATTRIBUTE.matcher(name);
-          if (matcher.matches() && primitives.test(InstanceName.primitiveOf(matcher.group(2)))) {
-            failures.put(name, value);
-          }
-        });
+    attributes.forEach((name, value) -> {
+      Matcher matcher = ATTRIBUTE.matcher(name);
+      if (matcher.matches() && primitives.test(InstanceName.primitiveOf(matcher.group(2)))) {
+        failures.put(name, value);
+      }
+    });
     return failures;
   }
 
@@ -82,23 +80,21 @@ public record FailCount(Score count, @Nullable Long lastFailure) {
       Map<String, String> attributes, UnaryOperator<String> resourceName) {
     SortedMap<String, Score> counts = new TreeMap<>();
     Map<String, Long> lastFailures = new HashMap<>();
-    attributes.forEach(
-        (attribute, value) -> {
-          Matcher matcher = ATTRIBUTE.matcher(attribute);
-          if (!matcher.matches()) {
-            return;
-          }
-          String resource = resourceName.apply(matcher.group(2));
-          if (matcher.group(1).equals(PREFIX)) {
-            counts.merge(resource, Score.parse(value, Score.ZERO), Score::plus);
-          } else if (matcher.group(1).equals(LAST_FAILURE_PREFIX)) {
-            lastFailures.merge(resource, ValueParser.parseLong(value, 0), Math::max);
-          }
-        });
+    attributes.forEach((attribute, value) -> {
+      Matcher matcher = ATTRIBUTE.matcher(attribute);
+      if (!matcher.matches()) {
+        return;
+      }
+      String resource = resourceName.apply(matcher.group(2));
+      if (matcher.group(1).equals(PREFIX)) {
+        counts.merge(resource, Score.parse(value, Score.ZERO), Score::plus);
+      } else if (matcher.group(1).equals(LAST_FAILURE_PREFIX)) {
+        lastFailures.merge(resource, ValueParser.parseLong(value, 0), Math::max);
+      }
+    });
     SortedMap<String, FailCount> failCounts = new TreeMap<>();
-    counts.forEach(
-        (resource, count) ->
-            failCounts.put(resource, new FailCount(count, lastFailures.get(resource))));
+    counts.forEach((resource, count) ->
+        failCounts.put(resource, new FailCount(count, lastFailures.get(resource))));
     return failCounts;
   }
 }

@@ -41,21 +41,20 @@ public record FailureTimes(String resource, String operation, List<Long> seconds
    */
   public static List<FailureTimes> read(Map<String, String> attributes) {
     List<FailureTimes> all = new ArrayList<>();
-    attributes.forEach(
-        (name, value) -> {
-          Matcher matcher = ATTRIBUTE.matcher(name);
-          if (matcher.matches()) {
-            String count = attributes.get(FailCount.PREFIX + name.substring(PREFIX.length()));
-            List<Long> times =
-                Stream.of(value.split(" ")).map(time -> ValueParser.parseLong(time, 0)).toList();
-            int counted = count == null ? 0 : countOf(count, times.size());
-            all.add(
-                new FailureTimes(
-                    matcher.group(1),
-                    matcher.group(2),
-                    times.subList(times.size() - counted, times.size())));
-          }
-        });
+    attributes.forEach((name, value) -> {
+      Matcher matcher = ATTRIBUTE.matcher(name);
+      if (matcher.matches()) {
+        String count = attributes.get(FailCount.PREFIX + name.substring(PREFIX.length()));
+        List<Long> times =
+            Stream.of(value.split(" ")).map(time -> ValueParser.parseLong(time, 0)).toList();
+        int counted = count == null ? 0 : countOf(count, times.size());
+        all.add(
+            new FailureTimes(
+                matcher.group(1),
+                matcher.group(2),
+                times.subList(times.size() - counted, times.size())));
+      }
+    });
     return all;
   }
 

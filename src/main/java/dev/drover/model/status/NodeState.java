@@ -179,10 +179,9 @@ public record NodeState(
     Set<String> resources = new TreeSet<>(activeResources());
     // Nothing would release other claims of a removed resource that has no history.
     claims(any -> true).stream()
-        .filter(
-            claim ->
-                claim.evidence().isManual()
-                    || configuration.findResource(claim.primitive()).isPresent())
+        .filter(claim ->
+            claim.evidence().isManual()
+                || configuration.findResource(claim.primitive()).isPresent())
         .forEach(claim -> resources.add(claim.resource()));
     return resources;
   }
@@ -224,10 +223,8 @@ public record NodeState(
     Map<String, String> publicFlags = new LinkedHashMap<>(flags);
     publicFlags
         .keySet()
-        .removeIf(
-            flag ->
-                flag.startsWith(Claim.FLAG_PREFIX)
-                    && !flag.equals(NodeFlag.PROBES_REQUESTED.name()));
+        .removeIf(flag ->
+            flag.startsWith(Claim.FLAG_PREFIX) && !flag.equals(NodeFlag.PROBES_REQUESTED.name()));
     return new NodeState(
         id,
         name,

@@ -33,10 +33,8 @@ public record Refusal(String resource, TaskName task, List<String> holders) {
   static List<Refusal> parse(String flag) {
     return Stream.of(flag.split(";"))
         .map(refusal -> List.of(refusal.split(" ")))
-        .map(
-            words ->
-                new Refusal(
-                    words.get(0), TaskName.of(words.get(1)), words.subList(2, words.size())))
+        .map(words ->
+            new Refusal(words.get(0), TaskName.of(words.get(1)), words.subList(2, words.size())))
         .toList();
   }
 

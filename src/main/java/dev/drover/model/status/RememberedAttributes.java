@@ -70,13 +70,12 @@ public record RememberedAttributes(Map<String, Value> values) {
     Map<String, String> current = node.attributes();
     Map<String, Value> updated = new TreeMap<>(values);
     new TreeMap<>(current).forEach((name, text) -> record(updated, name, text, current, now));
-    updated.replaceAll(
-        (name, last) -> {
-          boolean isValid = current.containsKey(name) && !node.wasLost();
-          // Both times of a value count on the same clock.
-          long erasedAt = last.erasedAt > 0 ? last.erasedAt : now + clockLag.of(last.changedAt);
-          return new Value(last.text, last.changedAt, isValid ? 0 : erasedAt, last.earlierPositive);
-        });
+    updated.replaceAll((name, last) -> {
+      boolean isValid = current.containsKey(name) && !node.wasLost();
+      // Both times of a value count on the same clock.
+      long erasedAt = last.erasedAt > 0 ? last.erasedAt : now + clockLag.of(last.changedAt);
+      return new Value(last.text, last.changedAt, isValid ? 0 : erasedAt, last.earlierPositive);
+    });
     return updated.equals(values) ? this : new RememberedAttributes(updated);
   }
 

@@ -74,12 +74,9 @@ public record SignerConflict(String resource, String node, long time, Kind kind)
   /** Returns all conflicts, under each name that their signers may have now. */
   public static List<SignerConflict> underPresentNames(ClusterState state) {
     return allIn(state.status().memory()).stream()
-        .flatMap(
-            conflict ->
-                conflict.namesIn(state.configuration()).stream()
-                    .map(
-                        name ->
-                            new SignerConflict(name, conflict.node, conflict.time, conflict.kind)))
+        .flatMap(conflict ->
+            conflict.namesIn(state.configuration()).stream()
+                .map(name -> new SignerConflict(name, conflict.node, conflict.time, conflict.kind)))
         .toList();
   }
 
@@ -105,9 +102,8 @@ public record SignerConflict(String resource, String node, long time, Kind kind)
   public boolean concernsOneInstance(Configuration configuration) {
     return kind == Kind.FOLLOWER_KEY
         && configuration.resources().stream()
-            .filter(
-                outermost ->
-                    outermost.kind() == ResourceKind.CLONE || outermost.container() != null)
+            .filter(outermost ->
+                outermost.kind() == ResourceKind.CLONE || outermost.container() != null)
             .flatMap(ResourceConfig::selfAndDescendants)
             .anyMatch(member -> member.id().equals(resource));
   }

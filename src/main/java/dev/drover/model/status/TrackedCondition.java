@@ -28,9 +28,8 @@ public record TrackedCondition(String name, String subject, boolean isTrue, List
   public static List<TrackedCondition> update(
       Collection<TrackedCondition> known, Set<ConditionHolds> holding, long now) {
     Map<ConditionHolds, TrackedCondition> all = new HashMap<>();
-    holding.forEach(
-        fact ->
-            all.put(fact, new TrackedCondition(fact.name(), fact.subject(), true, List.of(now))));
+    holding.forEach(fact ->
+        all.put(fact, new TrackedCondition(fact.name(), fact.subject(), true, List.of(now))));
     known.forEach(old -> all.put(old.toFact(), old.update(holding.contains(old.toFact()), now)));
     return all.values().stream()
         .sorted(

@@ -38,14 +38,12 @@ final class PeerAddressUpdater {
     dependencies
         .additionalHosts()
         .get()
-        .forEach(
-            (member, hosts) -> {
-              if (!member.equals(dependencies.self())
-                  && !hosts.equals(registered.put(member, hosts))) {
-                MemberAddresses.register(member, hosts, InetSocketAddress::new);
-                connected.remove(member.name());
-              }
-            });
+        .forEach((member, hosts) -> {
+          if (!member.equals(dependencies.self()) && !hosts.equals(registered.put(member, hosts))) {
+            MemberAddresses.register(member, hosts, InetSocketAddress::new);
+            connected.remove(member.name());
+          }
+        });
   }
 
   /** Replaces the connections to members whose addresses have changed. */
@@ -86,9 +84,8 @@ final class PeerAddressUpdater {
         formerProxy = (Optional<?>) retire.invoke(entry);
       }
       // Ratis waits 3 s for calls to end.
-      formerProxy.ifPresent(
-          proxy ->
-              DaemonThreads.start("raft-close", () -> IOUtils.cleanup(null, (Closeable) proxy)));
+      formerProxy.ifPresent(proxy ->
+          DaemonThreads.start("raft-close", () -> IOUtils.cleanup(null, (Closeable) proxy)));
       return true;
     } catch (ReflectiveOperationException e) {
       throw new LinkageError("this version of Ratis keeps its peers elsewhere", e);

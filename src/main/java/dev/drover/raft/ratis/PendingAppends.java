@@ -68,23 +68,21 @@ final class PendingAppends {
       replyFuture = CompletableFuture.failedFuture(e);
     }
     CompletableFuture<AppendResult> result = new CompletableFuture<>();
-    replyFuture.whenComplete(
-        (reply, failure) -> {
-          boolean mayBeCommitted = callsInLog.remove(callId);
-          termChecks.remove(callId);
-          permits.release();
-          if (failure == null && reply.isSuccess()) {
-            result.complete(
-                new AppendResult(
-                    reply.getLogIndex(), reply.getMessage().getContent().toByteArray()));
-          } else {
-            Throwable cause = failure == null ? reply.getException() : failure;
-            result.completeExceptionally(
-                mayBeCommitted
-                    ? new UncertainAppendException(String.valueOf(cause))
-                    : toAppendException(cause));
-          }
-        });
+    replyFuture.whenComplete((reply, failure) -> {
+      boolean mayBeCommitted = callsInLog.remove(callId);
+      termChecks.remove(callId);
+      permits.release();
+      if (failure == null && reply.isSuccess()) {
+        result.complete(
+            new AppendResult(reply.getLogIndex(), reply.getMessage().getContent().toByteArray()));
+      } else {
+        Throwable cause = failure == null ? reply.getException() : failure;
+        result.completeExceptionally(
+            mayBeCommitted
+                ? new UncertainAppendException(String.valueOf(cause))
+                : toAppendException(cause));
+      }
+    });
     return result;
   }
 

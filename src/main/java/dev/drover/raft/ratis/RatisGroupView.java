@@ -89,10 +89,9 @@ public final class RatisGroupView implements GroupView {
   public boolean hasResponded(String name, Duration within) {
     RoleInfoProto role = division.getInfo().getRoleInfoProto();
     return role.getLeaderInfo().getFollowerInfoList().stream()
-        .anyMatch(
-            follower ->
-                follower.getId().getId().toStringUtf8().equals(name)
-                    && follower.getLastRpcElapsedTimeMs() <= within.toMillis());
+        .anyMatch(follower ->
+            follower.getId().getId().toStringUtf8().equals(name)
+                && follower.getLastRpcElapsedTimeMs() <= within.toMillis());
   }
 
   /**
@@ -103,9 +102,8 @@ public final class RatisGroupView implements GroupView {
     RoleInfoProto role = division.getInfo().getRoleInfoProto();
     List<RaftMember> others =
         voters().stream()
-            .filter(
-                voter ->
-                    !RatisConversions.toPeerId(voter).equals(division.getMemberId().getPeerId()))
+            .filter(voter ->
+                !RatisConversions.toPeerId(voter).equals(division.getMemberId().getPeerId()))
             .toList();
     long limitMillis = time.toMillis();
     if (role.hasLeaderInfo()) {

@@ -111,15 +111,14 @@ final class RatisNode implements RaftNode {
     }
     CompletableFuture<Void> done = new CompletableFuture<>();
     try {
-      requestThreads.execute(
-          () -> {
-            try {
-              request.send(openGroup);
-              done.complete(null);
-            } catch (IOException | RuntimeException e) {
-              done.completeExceptionally(e);
-            }
-          });
+      requestThreads.execute(() -> {
+        try {
+          request.send(openGroup);
+          done.complete(null);
+        } catch (IOException | RuntimeException e) {
+          done.completeExceptionally(e);
+        }
+      });
     } catch (RejectedExecutionException e) {
       done.completeExceptionally(new IOException("the log is closed", e));
     }

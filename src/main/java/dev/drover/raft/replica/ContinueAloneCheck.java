@@ -96,11 +96,10 @@ final class ContinueAloneCheck {
     return group.currentAndPreviousVoters().size() == 3
         && !group.previousVoters().isEmpty()
         && Stream.of(group.voters(), group.previousVoters())
-            .anyMatch(
-                voters ->
-                    voters.size() == 2
-                        && voters.contains(self)
-                        && voters.stream().noneMatch(RaftMember::isWitness)
-                        && voters.stream().anyMatch(voter -> voter.name().equals(other)));
+            .anyMatch(voters ->
+                voters.size() == 2
+                    && voters.contains(self)
+                    && voters.stream().noneMatch(RaftMember::isWitness)
+                    && voters.stream().anyMatch(voter -> voter.name().equals(other)));
   }
 }

@@ -70,14 +70,13 @@ final class LeadershipNotifier implements AutoCloseable {
 
   /** Reports that replication has ended on this member. */
   void failed(String reason) {
-    execute(
-        () -> {
-          if (!hasFailed) {
-            notifyIfChanged(LeadershipStatus.NO_LEADER);
-            hasFailed = true;
-            leadershipListener.failed(reason);
-          }
-        });
+    execute(() -> {
+      if (!hasFailed) {
+        notifyIfChanged(LeadershipStatus.NO_LEADER);
+        hasFailed = true;
+        leadershipListener.failed(reason);
+      }
+    });
   }
 
   private void execute(Runnable task) {

@@ -152,10 +152,9 @@ public final class LogStore {
         this,
         folder()
             .readOrigin()
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        folder().folder() + ": no log; create a cluster or join one first")));
+            .orElseThrow(() ->
+                new IOException(
+                    folder().folder() + ": no log; create a cluster or join one first")));
   }
 
   /**

@@ -140,15 +140,14 @@ public final class RaftReplica implements AutoCloseable {
     CompletableFuture<Void> done = new CompletableFuture<>();
     var unused =
         change(change)
-            .whenComplete(
-                (result, failure) -> {
-                  changingLog.compareAndSet(log, null);
-                  if (failure == null) {
-                    done.complete(null);
-                  } else {
-                    done.completeExceptionally(failure);
-                  }
-                });
+            .whenComplete((result, failure) -> {
+              changingLog.compareAndSet(log, null);
+              if (failure == null) {
+                done.complete(null);
+              } else {
+                done.completeExceptionally(failure);
+              }
+            });
     return done;
   }
 
@@ -179,16 +178,15 @@ public final class RaftReplica implements AutoCloseable {
     var unused =
         change
             .apply(new MembershipChanges(node(), openGroup, replicaDependencies.self()))
-            .whenComplete(
-                (result, failure) -> {
-                  if (failure == null) {
-                    done.complete(null);
-                  } else {
-                    // Callers show the message, which a wrapper would begin with a class name.
-                    done.completeExceptionally(
-                        failure instanceof CompletionException ? failure.getCause() : failure);
-                  }
-                });
+            .whenComplete((result, failure) -> {
+              if (failure == null) {
+                done.complete(null);
+              } else {
+                // Callers show the message, which a wrapper would begin with a class name.
+                done.completeExceptionally(
+                    failure instanceof CompletionException ? failure.getCause() : failure);
+              }
+            });
     return done;
   }
 
@@ -504,12 +502,10 @@ public final class RaftReplica implements AutoCloseable {
    */
   public Optional<String> continueAloneProblem() {
     return takeVoteProblem()
-        .or(
-            () ->
-                Optional.ofNullable(group())
-                    .flatMap(
-                        open ->
-                            ContinueAloneCheck.additionProblem(open, replicaDependencies.self())));
+        .or(() ->
+            Optional.ofNullable(group())
+                .flatMap(
+                    open -> ContinueAloneCheck.additionProblem(open, replicaDependencies.self())));
   }
 
   /**
@@ -525,11 +521,10 @@ public final class RaftReplica implements AutoCloseable {
       return ContinueAloneCheck.problem(
               openGroup, replicaDependencies.self(), hadContact(openGroup))
           .or(() -> obstacle.apply(logIdentity))
-          .or(
-              () ->
-                  openGroup.leader() != null && openGroup.hasAllCommittedEntries()
-                      ? Optional.empty()
-                      : ContinueAloneCheck.additionProblem(openGroup, replicaDependencies.self()));
+          .or(() ->
+              openGroup.leader() != null && openGroup.hasAllCommittedEntries()
+                  ? Optional.empty()
+                  : ContinueAloneCheck.additionProblem(openGroup, replicaDependencies.self()));
     } catch (IOException e) {
       return Optional.of("the log directory cannot be read: " + e.getMessage());
     }

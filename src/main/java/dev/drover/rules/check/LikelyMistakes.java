@@ -70,10 +70,9 @@ public record LikelyMistakes(List<RuleProblem> inRules, List<String> ofDirectory
     return converted.policy().stream()
         .flatMap(policy -> new SafetyRules(builtIn).findEntries(policy.manifest()).stream())
         .filter(entry -> entry.change() == PolicyManifest.Change.DISABLE)
-        .map(
-            entry ->
-                "%s lacks the safety rule `%s`, so a service may run twice%nhint: add the rule that `drover rules show %s` prints"
-                    .formatted(copy.path(), entry.rule(), ShellCommand.quote(entry.rule())))
+        .map(entry ->
+            "%s lacks the safety rule `%s`, so a service may run twice%nhint: add the rule that `drover rules show %s` prints"
+                .formatted(copy.path(), entry.rule(), ShellCommand.quote(entry.rule())))
         .toList();
   }
 }

@@ -131,10 +131,8 @@ record Comparison(
         fact != null
             && value.equals("value")
             && Stream.of(fact.getMethods())
-                .anyMatch(
-                    each ->
-                        each.getName().equals(DecimalGuard.ACCESSOR)
-                            && each.getParameterCount() == 0);
+                .anyMatch(each ->
+                    each.getName().equals(DecimalGuard.ACCESSOR) && each.getParameterCount() == 0);
     return hasAccessor ? DecimalGuard.ACCESSOR : "ValueParser.parseDecimal(" + value + ")";
   }
 

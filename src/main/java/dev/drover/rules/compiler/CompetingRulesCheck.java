@@ -159,11 +159,10 @@ final class CompetingRulesCheck {
   /** Returns whether both rules read the same kind of fact with opposite conditions. */
   private static boolean excludeEachOther(RuleOutline one, RuleOutline other) {
     return one.conditions().stream()
-        .anyMatch(
-            condition ->
-                other.conditions().stream()
-                    .filter(each -> each.fact().equals(condition.fact()))
-                    .anyMatch(each -> areOpposite(condition, each)));
+        .anyMatch(condition ->
+            other.conditions().stream()
+                .filter(each -> each.fact().equals(condition.fact()))
+                .anyMatch(each -> areOpposite(condition, each)));
   }
 
   private static boolean areOpposite(FactCondition one, FactCondition other) {

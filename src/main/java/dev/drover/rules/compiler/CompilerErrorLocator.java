@@ -79,9 +79,8 @@ final class CompilerErrorLocator {
     }
     if (problems.isEmpty()) {
       String displayPath = folder.path().toString();
-      allMessages.forEach(
-          message ->
-              problems.add(RuleProblem.of(displayPath, message, "rules that compile", null)));
+      allMessages.forEach(message ->
+          problems.add(RuleProblem.of(displayPath, message, "rules that compile", null)));
     }
     return problems;
   }
@@ -101,10 +100,9 @@ final class CompilerErrorLocator {
     // leaves out errors that follow from another one in the same file or rule
     return new LinkedHashSet<>(all)
         .stream()
-            .filter(
-                one ->
-                    all.stream()
-                        .noneMatch(other -> concernSameRule(one, other) && other.rank < one.rank))
+            .filter(one ->
+                all.stream()
+                    .noneMatch(other -> concernSameRule(one, other) && other.rank < one.rank))
             .map(RankedProblem::problem)
             .distinct()
             .sorted(RuleProblem.BY_POSITION)

@@ -99,12 +99,11 @@ final class ConditionRewriter {
     List<BaseDescr> conditions =
         content instanceof AndDescr and ? and.getDescrs() : List.of(content);
     if (conditions.stream()
-        .allMatch(
-            each ->
-                each instanceof NotDescr
-                    || each instanceof ForallDescr
-                    || (each instanceof PatternDescr pattern
-                        && pattern.getSource() instanceof AccumulateDescr))) {
+        .allMatch(each ->
+            each instanceof NotDescr
+                || each instanceof ForallDescr
+                || (each instanceof PatternDescr pattern
+                    && pattern.getSource() instanceof AccumulateDescr))) {
       AndDescr group = new AndDescr();
       group.addDescr(new PatternDescr(InitialFactImpl.class.getName()));
       conditions.forEach(group::addDescr);

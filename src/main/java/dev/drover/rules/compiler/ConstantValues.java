@@ -23,10 +23,9 @@ final class ConstantValues {
     }
     if (expression instanceof BinaryExpr binary) {
       return numberOf(binary.getLeft())
-          .flatMap(
-              left ->
-                  numberOf(binary.getRight())
-                      .flatMap(right -> calculate(left, binary.getOperator(), right)));
+          .flatMap(left ->
+              numberOf(binary.getRight())
+                  .flatMap(right -> calculate(left, binary.getOperator(), right)));
     }
     if (expression.isIntegerLiteralExpr()
         || expression.isLongLiteralExpr()

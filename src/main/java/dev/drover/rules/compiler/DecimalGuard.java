@@ -53,10 +53,9 @@ final class DecimalGuard {
     for (PatternDescr pattern :
         AccumulateCheck.findAll(accumulate.getInput(), PatternDescr.class)) {
       reads.stream()
-          .filter(
-              read ->
-                  read.findAll(NameExpr.class).stream()
-                      .anyMatch(name -> binds(pattern, name.getNameAsString())))
+          .filter(read ->
+              read.findAll(NameExpr.class).stream()
+                  .anyMatch(name -> binds(pattern, name.getNameAsString())))
           .forEach(read -> pattern.addConstraint(new ExprConstraintDescr(testOf(read))));
     }
   }
@@ -64,12 +63,11 @@ final class DecimalGuard {
   private static boolean binds(PatternDescr pattern, String variable) {
     return variable.equals(pattern.getIdentifier())
         || pattern.getDescrs().stream()
-            .anyMatch(
-                each ->
-                    each instanceof ExprConstraintDescr constraint
-                        && constraint
-                            .getExpression()
-                            .matches("(?s)" + Pattern.quote(variable) + "\\s*:.*"));
+            .anyMatch(each ->
+                each instanceof ExprConstraintDescr constraint
+                    && constraint
+                        .getExpression()
+                        .matches("(?s)" + Pattern.quote(variable) + "\\s*:.*"));
   }
 
   private static void guardConstraint(ExprConstraintDescr constraint, PatternDescr pattern) {
@@ -121,10 +119,9 @@ final class DecimalGuard {
 
   private static Stream<Expression> findReads(Expression expression) {
     return RuleExpression.findAll(expression, Expression.class).stream()
-        .filter(
-            part ->
-                part instanceof NodeWithSimpleName<?> named
-                    && READERS.contains(named.getNameAsString()));
+        .filter(part ->
+            part instanceof NodeWithSimpleName<?> named
+                && READERS.contains(named.getNameAsString()));
   }
 
   private static String testOf(Expression read) {

@@ -67,9 +67,8 @@ record EndlessRuleCheck(List<RuleOutline> rules) {
     return rule.conditions().stream()
         .filter(condition -> !condition.isNegated() && consequences.contains(condition.fact()))
         .filter(condition -> variables.stream().anyMatch(condition::binds))
-        .filter(
-            condition ->
-                condition.expressions().stream().noneMatch(each -> LIMIT.matcher(each).find()))
+        .filter(condition ->
+            condition.expressions().stream().noneMatch(each -> LIMIT.matcher(each).find()))
         .findFirst()
         .orElse(null);
   }

@@ -158,20 +158,18 @@ final class FactFlowCheck {
     for (RuleOutline shipped : shippedRules) {
       conclusions(List.of(shipped))
           .filter(fact -> !firstConclusions.containsKey(fact) && isRead(fact))
-          .forEach(
-              fact ->
-                  missingFacts
-                      .computeIfAbsent(shipped.file().name(), file -> new TreeSet<>())
-                      .add(fact));
+          .forEach(fact ->
+              missingFacts
+                  .computeIfAbsent(shipped.file().name(), file -> new TreeSet<>())
+                  .add(fact));
     }
     return missingFacts.entrySet().stream()
-        .map(
-            missing ->
-                RuleProblem.of(
-                    folder,
-                    new Prose("no rule that concludes " + String.join(", ", missing.getValue())),
-                    "one, because these facts are read",
-                    "restore the built-in file `" + missing.getKey() + "`"))
+        .map(missing ->
+            RuleProblem.of(
+                folder,
+                new Prose("no rule that concludes " + String.join(", ", missing.getValue())),
+                "one, because these facts are read",
+                "restore the built-in file `" + missing.getKey() + "`"))
         .toList();
   }
 

@@ -44,16 +44,13 @@ final class ForbiddenReferenceCheck {
     Map<String, List<BytecodeReference>> forbidden = new LinkedHashMap<>();
     compiled
         .classes()
-        .forEach(
-            (name, bytes) -> {
-              List<BytecodeReference> found =
-                  BytecodeReference.readAll(bytes).stream()
-                      .filter(one -> !one.isAllowed())
-                      .toList();
-              if (!found.isEmpty()) {
-                forbidden.put(name, found);
-              }
-            });
+        .forEach((name, bytes) -> {
+          List<BytecodeReference> found =
+              BytecodeReference.readAll(bytes).stream().filter(one -> !one.isAllowed()).toList();
+          if (!found.isEmpty()) {
+            forbidden.put(name, found);
+          }
+        });
     return forbidden.isEmpty()
         ? List.of()
         : new ForbiddenReferenceCheck(folder).problems(forbidden, compiled);
@@ -63,21 +60,19 @@ final class ForbiddenReferenceCheck {
       Map<String, List<BytecodeReference>> forbidden, CompiledRules compiled) {
     RulesByGeneratedClass rulesByClass = new RulesByGeneratedClass(compiled);
     Map<RuleAndClass, RuleProblem> problems = new LinkedHashMap<>();
-    forbidden.forEach(
-        (type, references) -> {
-          Set<String> rules = rulesByClass.rulesOf(type);
-          for (BytecodeReference reference : references) {
-            if (rules.isEmpty()) {
-              problems.putIfAbsent(
-                  new RuleAndClass(null, reference.owner()),
-                  RuleProblem.of(folder.path().toString(), reference.toString(), EXPECTED, null));
-            }
-            rules.forEach(
-                rule ->
-                    problems.putIfAbsent(
-                        new RuleAndClass(rule, reference.owner()), problem(rule, reference)));
-          }
-        });
+    forbidden.forEach((type, references) -> {
+      Set<String> rules = rulesByClass.rulesOf(type);
+      for (BytecodeReference reference : references) {
+        if (rules.isEmpty()) {
+          problems.putIfAbsent(
+              new RuleAndClass(null, reference.owner()),
+              RuleProblem.of(folder.path().toString(), reference.toString(), EXPECTED, null));
+        }
+        rules.forEach(rule ->
+            problems.putIfAbsent(
+                new RuleAndClass(rule, reference.owner()), problem(rule, reference)));
+      }
+    });
     return withoutRepetition(problems.values());
   }
 

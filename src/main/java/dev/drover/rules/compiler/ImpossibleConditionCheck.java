@@ -114,13 +114,11 @@ final class ImpossibleConditionCheck implements RuleConditionWalker.Visitor {
 
   private static boolean isConjunction(Expression expression) {
     return RuleExpression.findAll(expression, Expression.class).stream()
-        .noneMatch(
-            part ->
-                (part instanceof BinaryExpr binary
-                        && binary.getOperator() == BinaryExpr.Operator.OR)
-                    || (part instanceof UnaryExpr unary
-                        && unary.getOperator() == UnaryExpr.Operator.LOGICAL_COMPLEMENT
-                        && unary.getExpression() instanceof EnclosedExpr));
+        .noneMatch(part ->
+            (part instanceof BinaryExpr binary && binary.getOperator() == BinaryExpr.Operator.OR)
+                || (part instanceof UnaryExpr unary
+                    && unary.getOperator() == UnaryExpr.Operator.LOGICAL_COMPLEMENT
+                    && unary.getExpression() instanceof EnclosedExpr));
   }
 
   private static Optional<Object> constantOf(Expression expression) {
@@ -139,28 +137,26 @@ final class ImpossibleConditionCheck implements RuleConditionWalker.Visitor {
     Optional<Limit> opposite =
         known.stream().filter(other -> excludeEachOther(limit, other)).findFirst();
     known.add(limit);
-    opposite.ifPresent(
-        other ->
-            problems.add(
-                locator.create(
-                    offset,
-                    rule,
-                    limit.text,
-                    "a condition that can be true together with "
-                        + (other.text.startsWith(value) ? "`" + other.text + "`" : other.text),
-                    other.text.startsWith(value)
-                        ? "a comma and `&&` require both; if either is enough, join them with `||`"
-                        : null)));
+    opposite.ifPresent(other ->
+        problems.add(
+            locator.create(
+                offset,
+                rule,
+                limit.text,
+                "a condition that can be true together with "
+                    + (other.text.startsWith(value) ? "`" + other.text + "`" : other.text),
+                other.text.startsWith(value)
+                    ? "a comma and `&&` require both; if either is enough, join them with `||`"
+                    : null)));
   }
 
   private static List<Limit> rangeOf(String value, @Nullable Class<?> fact) {
     List<Limit> range = new ArrayList<>();
-    CLOCK_RANGES.forEach(
-        (method, ends) ->
-            range.addAll(
-                fact == CurrentTime.class && value.startsWith(method) && value.endsWith(")")
-                    ? ends
-                    : List.of()));
+    CLOCK_RANGES.forEach((method, ends) ->
+        range.addAll(
+            fact == CurrentTime.class && value.startsWith(method) && value.endsWith(")")
+                ? ends
+                : List.of()));
     return range;
   }
 

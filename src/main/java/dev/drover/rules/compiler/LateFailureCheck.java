@@ -149,9 +149,8 @@ final class LateFailureCheck {
   private static boolean isNullable(@Nullable Type owner, String member) {
     return owner instanceof Class<?> type
         && Stream.of(type.getMethods())
-            .anyMatch(
-                method ->
-                    method.getName().equals(member)
-                        && method.getAnnotatedReturnType().isAnnotationPresent(Nullable.class));
+            .anyMatch(method ->
+                method.getName().equals(member)
+                    && method.getAnnotatedReturnType().isAnnotationPresent(Nullable.class));
   }
 }

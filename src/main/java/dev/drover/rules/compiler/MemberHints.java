@@ -28,9 +28,8 @@ record MemberHints(FactVocabulary vocabulary) {
       String property = bean.group(2) + bean.group(3);
       Optional<String> accessor =
           members.stream()
-              .filter(
-                  member ->
-                      member.equalsIgnoreCase(property) || member.equalsIgnoreCase("is" + property))
+              .filter(member ->
+                  member.equalsIgnoreCase(property) || member.equalsIgnoreCase("is" + property))
               .findFirst()
               .or(() -> SpellingSuggestion.closest(name, members))
               .or(() -> SpellingSuggestion.closest(property, members));

@@ -176,11 +176,9 @@ record OptionCheck(String rule, ProblemLocator locator, List<RuleProblem> proble
           OPTIONS
               .findByFormerName(name, scopes)
               .map(OptionDefinition::name)
-              .or(
-                  () ->
-                      SpellingSuggestion.closest(
-                          name,
-                          OPTIONS.inScopes(scopes).stream().map(OptionDefinition::name).toList()))
+              .or(() ->
+                  SpellingSuggestion.closest(
+                      name, OPTIONS.inScopes(scopes).stream().map(OptionDefinition::name).toList()))
               .orElse(null);
       report(name, start, "the name of an option", closest);
     }

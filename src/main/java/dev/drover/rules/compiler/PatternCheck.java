@@ -53,12 +53,11 @@ final class PatternCheck {
 
   private static List<StringLiteralExpr> findPatterns(RuleExpression code) {
     List<Expression> patterns = new ArrayList<>();
-    code.visitComparisons(
-        (left, operator, right) -> {
-          if (operator.equals("matches")) {
-            patterns.addAll(right);
-          }
-        });
+    code.visitComparisons((left, operator, right) -> {
+      if (operator.equals("matches")) {
+        patterns.addAll(right);
+      }
+    });
     for (MethodCallExpr call : code.findAll(MethodCallExpr.class)) {
       if (METHODS.contains(call.getNameAsString())
           && call.getArguments().isNonEmpty()

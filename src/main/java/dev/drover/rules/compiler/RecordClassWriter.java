@@ -46,13 +46,12 @@ final class RecordClassWriter {
         null,
         "java/lang/Record",
         null);
-    fields.forEach(
-        (field, descriptor) -> {
-          type.visitRecordComponent(field, descriptor, null).visitEnd();
-          type.visitField(Opcodes.ACC_PRIVATE | Opcodes.ACC_FINAL, field, descriptor, null, null)
-              .visitEnd();
-          writeAccessor(field, descriptor);
-        });
+    fields.forEach((field, descriptor) -> {
+      type.visitRecordComponent(field, descriptor, null).visitEnd();
+      type.visitField(Opcodes.ACC_PRIVATE | Opcodes.ACC_FINAL, field, descriptor, null, null)
+          .visitEnd();
+      writeAccessor(field, descriptor);
+    });
     writeConstructor();
     writeObjectMethod("toString", "()Ljava/lang/String;");
     writeObjectMethod("hashCode", "()I");
@@ -90,10 +89,9 @@ final class RecordClassWriter {
         Stream.concat(
                 Stream.of(Type.getObjectType(name), String.join(";", fields.keySet())),
                 fields.entrySet().stream()
-                    .map(
-                        field ->
-                            new Handle(
-                                Opcodes.H_GETFIELD, name, field.getKey(), field.getValue(), false)))
+                    .map(field ->
+                        new Handle(
+                            Opcodes.H_GETFIELD, name, field.getKey(), field.getValue(), false)))
             .toArray();
     MethodVisitor code = startMethod(method, descriptor);
     code.visitVarInsn(Opcodes.ALOAD, 0);

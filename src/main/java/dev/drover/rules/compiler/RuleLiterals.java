@@ -61,12 +61,11 @@ public final class RuleLiterals {
   /** Returns a problem for each name that does not exist, or is of the wrong kind. */
   public List<RuleProblem> findUnknown(ClusterNames names) {
     return rules.stream()
-        .flatMap(
-            rule ->
-                Stream.concat(
-                        rule.conditions().stream().flatMap(RuleLiterals::read),
-                        rule.conclusions().stream().flatMap(RuleLiterals::read))
-                    .flatMap(literal -> check(rule, literal, names)))
+        .flatMap(rule ->
+            Stream.concat(
+                    rule.conditions().stream().flatMap(RuleLiterals::read),
+                    rule.conclusions().stream().flatMap(RuleLiterals::read))
+                .flatMap(literal -> check(rule, literal, names)))
         .sorted(RuleProblem.BY_POSITION)
         .toList();
   }
@@ -78,11 +77,8 @@ public final class RuleLiterals {
         rules.stream().flatMap(rule -> rule.conditions().stream()).toList()) {
       texts(condition, "NodeAttribute.name")
           .filter(name -> !name.startsWith("#"))
-          .forEach(
-              name ->
-                  byName
-                      .computeIfAbsent(name, first -> new TreeSet<>())
-                      .addAll(valuesFor(condition)));
+          .forEach(name ->
+              byName.computeIfAbsent(name, first -> new TreeSet<>()).addAll(valuesFor(condition)));
     }
     return byName;
   }
@@ -126,13 +122,11 @@ public final class RuleLiterals {
   private static Stream<Literal> read(FactConclusion fact) {
     List<Literal> literals = new ArrayList<>();
     fact.values()
-        .forEach(
-            (field, value) -> {
-              if (value instanceof StringLiteralExpr text && !text.getValue().isEmpty()) {
-                literals.add(
-                    new Literal(fact.fact() + "." + field, text.getValue(), fact.offset()));
-              }
-            });
+        .forEach((field, value) -> {
+          if (value instanceof StringLiteralExpr text && !text.getValue().isEmpty()) {
+            literals.add(new Literal(fact.fact() + "." + field, text.getValue(), fact.offset()));
+          }
+        });
     return literals.stream();
   }
 

@@ -141,12 +141,11 @@ public final class RuleParts {
     List<String> tokens = RuleSourceText.tokens(TaskConstants.inline(text));
     StringBuilder content =
         new StringBuilder(file.stage()).append('\n').append(usedImports(imports, tokens));
-    declaredFacts.forEach(
-        (name, bytes) -> {
-          if (tokens.contains(simpleName(name))) {
-            content.append('\n').append(hash(bytes));
-          }
-        });
+    declaredFacts.forEach((name, bytes) -> {
+      if (tokens.contains(simpleName(name))) {
+        content.append('\n').append(hash(bytes));
+      }
+    });
     return new Part(
         file, line, start, end, tokens, hash(content + "\n" + String.join(" ", tokens)));
   }

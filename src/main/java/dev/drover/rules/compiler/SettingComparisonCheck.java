@@ -40,13 +40,12 @@ record SettingComparisonCheck(String rule, ProblemLocator locator, List<RuleProb
   }
 
   private void checkCode(RuleExpression code) {
-    code.visitComparisons(
-        (left, operator, right) -> {
-          if (OPERATORS.contains(operator)) {
-            checkComparison(code, left, operator, right.get(0));
-            checkComparison(code, right.get(0), operator, left);
-          }
-        });
+    code.visitComparisons((left, operator, right) -> {
+      if (OPERATORS.contains(operator)) {
+        checkComparison(code, left, operator, right.get(0));
+        checkComparison(code, right.get(0), operator, left);
+      }
+    });
   }
 
   private void checkComparison(
@@ -56,13 +55,12 @@ record SettingComparisonCheck(String rule, ProblemLocator locator, List<RuleProb
     int offset = locator.findText(printNode(setting), code.start());
     if (constant.isNullLiteralExpr() && setting.isMethodCallExpr()) {
       formatOptionCall(code, setting, "has")
-          .ifPresent(
-              call ->
-                  report(
-                      offset,
-                      found,
-                      "a test whether the option is set, because a missing one is empty and never null",
-                      isEqual ? "!" + call : call));
+          .ifPresent(call ->
+              report(
+                  offset,
+                  found,
+                  "a test whether the option is set, because a missing one is empty and never null",
+                  isEqual ? "!" + call : call));
     }
     String word =
         constant instanceof StringLiteralExpr text ? text.getValue() : printNode(constant);
@@ -70,14 +68,13 @@ record SettingComparisonCheck(String rule, ProblemLocator locator, List<RuleProb
       boolean truth = word.equals("true");
       formatOptionCall(code, setting, truth ? "isOn" : "isOff")
           .or(() -> formatAttributeCall(code, setting, truth))
-          .ifPresent(
-              call ->
-                  report(
-                      offset,
-                      found,
-                      "a test for every spelling, because operators also write "
-                          + (truth ? "`yes`, `on` and `1`" : "`no`, `off` and `0`"),
-                      isEqual ? call : "!" + call));
+          .ifPresent(call ->
+              report(
+                  offset,
+                  found,
+                  "a test for every spelling, because operators also write "
+                      + (truth ? "`yes`, `on` and `1`" : "`no`, `off` and `0`"),
+                  isEqual ? call : "!" + call));
     }
   }
 

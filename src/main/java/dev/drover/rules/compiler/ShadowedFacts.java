@@ -41,14 +41,13 @@ public final class ShadowedFacts {
     for (RuleFile file : folder.files()) {
       DeclaredFacts.declarations(file)
           .filter(found -> newNames.containsKey(found.group(1)))
-          .forEach(
-              found ->
-                  messages.add(
-                      new RuleNotice(
-                          file.displayPath(),
-                          new RuleSourceText(file.text()).line(found.start(1)),
-                          "`%s` is now also the name of a built-in type; your rules still use yours, which explanations call `%s`%nhint: rename your fact"
-                              .formatted(found.group(1), newNames.get(found.group(1))))));
+          .forEach(found ->
+              messages.add(
+                  new RuleNotice(
+                      file.displayPath(),
+                      new RuleSourceText(file.text()).line(found.start(1)),
+                      "`%s` is now also the name of a built-in type; your rules still use yours, which explanations call `%s`%nhint: rename your fact"
+                          .formatted(found.group(1), newNames.get(found.group(1))))));
     }
     return messages;
   }
@@ -60,10 +59,9 @@ public final class ShadowedFacts {
     folder.files().stream()
         .flatMap(DeclaredFacts::declarations)
         .map(found -> found.group(1))
-        .forEach(
-            name ->
-                classNames.put(
-                    name, RuleCompiler.DRL_PACKAGE + "." + newNames.getOrDefault(name, name)));
+        .forEach(name ->
+            classNames.put(
+                name, RuleCompiler.DRL_PACKAGE + "." + newNames.getOrDefault(name, name)));
     return classNames;
   }
 

@@ -15,22 +15,20 @@ final class SwappedArgumentCheck {
 
   static List<RuleProblem> check(RuleOutline rule) {
     return rule.conclusions().stream()
-        .filter(
-            fact ->
-                takes(rule, fact, "resource", "node", Set.of("Node"))
-                    && takes(
-                        rule,
-                        fact,
-                        "node",
-                        "resource",
-                        Set.of("Resource", "Service", "ConfiguredPrimitive")))
-        .map(
-            fact ->
-                rule.problemAt(
+        .filter(fact ->
+            takes(rule, fact, "resource", "node", Set.of("Node"))
+                && takes(
+                    rule,
                     fact,
-                    "a resource as its `resource` and a node as its `node`",
-                    "swap `%s` and `%s`"
-                        .formatted(fact.values().get("resource"), fact.values().get("node"))))
+                    "node",
+                    "resource",
+                    Set.of("Resource", "Service", "ConfiguredPrimitive")))
+        .map(fact ->
+            rule.problemAt(
+                fact,
+                "a resource as its `resource` and a node as its `node`",
+                "swap `%s` and `%s`"
+                    .formatted(fact.values().get("resource"), fact.values().get("node"))))
         .toList();
   }
 
@@ -43,13 +41,11 @@ final class SwappedArgumentCheck {
       RuleOutline rule, FactConclusion fact, String field, String other, Set<String> owners) {
     return fact.values().get(field) instanceof NameExpr variable
         && rule.conditions().stream()
-            .anyMatch(
-                condition ->
-                    condition.expressions().contains(variable + ":" + other)
-                        || (owners.contains(condition.fact())
-                            && OWN_NAMES.stream()
-                                .anyMatch(
-                                    name ->
-                                        condition.expressions().contains(variable + ":" + name))));
+            .anyMatch(condition ->
+                condition.expressions().contains(variable + ":" + other)
+                    || (owners.contains(condition.fact())
+                        && OWN_NAMES.stream()
+                            .anyMatch(
+                                name -> condition.expressions().contains(variable + ":" + name))));
   }
 }

@@ -48,14 +48,13 @@ record TaskCheck(
   }
 
   private void run() {
-    code.visitComparisons(
-        (left, operator, right) -> {
-          if (EQUALITY_OPERATORS.contains(operator)) {
-            right.forEach(each -> checkEquality(left, each));
-          } else {
-            right.forEach(each -> checkTextMethod(left, operator, each));
-          }
-        });
+    code.visitComparisons((left, operator, right) -> {
+      if (EQUALITY_OPERATORS.contains(operator)) {
+        right.forEach(each -> checkEquality(left, each));
+      } else {
+        right.forEach(each -> checkTextMethod(left, operator, each));
+      }
+    });
     code.findAll(MethodCallExpr.class).forEach(this::checkCall);
     for (ObjectCreationExpr created : code.findAll(ObjectCreationExpr.class)) {
       Class<?> type = code.types().factClass(created.getType().getNameAsString());

@@ -36,19 +36,17 @@ record TextOrderCheck(String rule, ProblemLocator locator, List<RuleProblem> pro
   }
 
   private void checkCode(RuleExpression code) {
-    code.visitComparisons(
-        (left, operator, right) -> {
-          if (OPERATORS.contains(operator) && hasText(code, left, right.get(0))) {
-            String one = printNode(left);
-            String other = printNode(right.get(0));
-            Pattern place =
-                Pattern.compile("(?:" + Pattern.quote(one) + "\\s*)?" + operator + "(?!=)");
-            report(
-                locator.findCode(place, code.start()),
-                one + " " + operator + " " + other,
-                suggestComparison(one, other, " " + operator + " 0"));
-          }
-        });
+    code.visitComparisons((left, operator, right) -> {
+      if (OPERATORS.contains(operator) && hasText(code, left, right.get(0))) {
+        String one = printNode(left);
+        String other = printNode(right.get(0));
+        Pattern place = Pattern.compile("(?:" + Pattern.quote(one) + "\\s*)?" + operator + "(?!=)");
+        report(
+            locator.findCode(place, code.start()),
+            one + " " + operator + " " + other,
+            suggestComparison(one, other, " " + operator + " 0"));
+      }
+    });
     for (MethodCallExpr call : code.findAll(MethodCallExpr.class)) {
       Expression receiver = call.getScope().orElse(null);
       if (METHODS.contains(call.getNameAsString())

@@ -78,9 +78,8 @@ final class KeptFiles {
     Set<String> words = Set.copyOf(List.of(codeWithoutImports(text).split("\\W+", -1)));
     String lines =
         imports.stream()
-            .filter(
-                name ->
-                    name.endsWith("*") || words.contains(name.substring(name.lastIndexOf('.') + 1)))
+            .filter(name ->
+                name.endsWith("*") || words.contains(name.substring(name.lastIndexOf('.') + 1)))
             .map(name -> "import " + name + ";\n")
             .collect(Collectors.joining());
     String code =

@@ -77,10 +77,9 @@ final class ManifestEditor {
     YamlNode rule = item instanceof Mapping map ? YamlNodes.get(map, RULE) : item;
     return replacements.entrySet().stream()
         .filter(each -> each.getKey().change() == change)
-        .filter(
-            each ->
-                rule instanceof YamlNode.Scalar name
-                    && each.getKey().rule().equals(name.value().strip()))
+        .filter(each ->
+            rule instanceof YamlNode.Scalar name
+                && each.getKey().rule().equals(name.value().strip()))
         .map(Map.Entry::getValue)
         .findFirst();
   }

@@ -123,13 +123,12 @@ final class RetiredFacts {
     RuleSourceText source = new RuleSourceText(file.text());
     return fact.matcher(source.code())
         .results()
-        .map(
-            found ->
-                new Use(
-                    file.name(),
-                    source.line(found.start()),
-                    source.column(found.start()),
-                    found.group(1)));
+        .map(found ->
+            new Use(
+                file.name(),
+                source.line(found.start()),
+                source.column(found.start()),
+                found.group(1)));
   }
 
   private static RuleEdit addFiles(Bridge bridge, Use use, UserFiles files) {

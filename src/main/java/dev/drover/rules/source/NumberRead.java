@@ -75,9 +75,8 @@ public record NumberRead(RuleDescription rule, @Nullable String fact, String nam
         QUOTED
             .matcher(names.group(1))
             .results()
-            .forEach(
-                name ->
-                    reads.add(new NumberRead(rule, pattern.group(2), name.group(1), Form.NUMBER)));
+            .forEach(name ->
+                reads.add(new NumberRead(rule, pattern.group(2), name.group(1), Form.NUMBER)));
       }
     }
     return reads;

@@ -107,12 +107,9 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
     List<RuleFile> files =
         merged.files().stream()
             .filter(file -> file.name().startsWith(FILE_PREFIX))
-            .map(
-                file ->
-                    RuleFile.of(
-                        file.name().substring(FILE_PREFIX.length()),
-                        file.displayPath(),
-                        file.text()))
+            .map(file ->
+                RuleFile.of(
+                    file.name().substring(FILE_PREFIX.length()), file.displayPath(), file.text()))
             .toList();
     return new Policy(
         PolicyManifest.parse(
@@ -151,10 +148,9 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
   private static List<String> findRules(Entry entry, RuleCatalogue builtIn) {
     String name = entry.rule();
     return builtIn.rules().stream()
-        .filter(
-            rule ->
-                rule.name().equals(name)
-                    || (entry.change() == Change.DISABLE && rule.checkIds().contains(name)))
+        .filter(rule ->
+            rule.name().equals(name)
+                || (entry.change() == Change.DISABLE && rule.checkIds().contains(name)))
         .map(RuleDescription::name)
         .toList();
   }

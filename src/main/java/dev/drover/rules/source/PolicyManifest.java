@@ -219,16 +219,15 @@ public record PolicyManifest(
 
   private static List<RuleProblem> toRuleProblems(List<InputProblem> problems) {
     return problems.stream()
-        .map(
-            problem ->
-                new RuleProblem(
-                    problem.source(),
-                    problem.line(),
-                    problem.column(),
-                    null,
-                    problem.found(),
-                    problem.expected(),
-                    problem.suggestion()))
+        .map(problem ->
+            new RuleProblem(
+                problem.source(),
+                problem.line(),
+                problem.column(),
+                null,
+                problem.found(),
+                problem.expected(),
+                problem.suggestion()))
         .toList();
   }
 }

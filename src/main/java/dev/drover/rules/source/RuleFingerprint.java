@@ -34,11 +34,10 @@ public final class RuleFingerprint {
     String code =
         RuleSourceText.tokens(TaskConstants.inline(rule.text()), TOKEN)
             .skip(2) // the keyword and the name
-            .map(
-                token ->
-                    token.startsWith("$")
-                        ? variables.computeIfAbsent(token, unused -> "$" + variables.size())
-                        : token)
+            .map(token ->
+                token.startsWith("$")
+                    ? variables.computeIfAbsent(token, unused -> "$" + variables.size())
+                    : token)
             .collect(Collectors.joining(" "));
     return RuleFolder.hash(rule.stage() + " " + code, List.of()).substring(0, LENGTH);
   }

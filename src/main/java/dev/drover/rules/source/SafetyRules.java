@@ -33,17 +33,16 @@ public final class SafetyRules {
   /** Returns a warning for each safety rule that a manifest disables or replaces. */
   public List<String> describeRisks(PolicyManifest manifest) {
     return findEntries(manifest).stream()
-        .map(
-            entry ->
-                "%s:%d: the safety rule `%s` is %s%nhint: to use the built-in rule, remove this entry%s"
-                    .formatted(
-                        manifest.displayPath(),
-                        entry.position().line(),
-                        entry.rule(),
-                        entry.change() == Change.DISABLE
-                            ? "disabled, so a service may run twice"
-                            : "replaced, so its corrections do not reach this policy",
-                        entry.change() == Change.DISABLE ? "" : " and your rule"))
+        .map(entry ->
+            "%s:%d: the safety rule `%s` is %s%nhint: to use the built-in rule, remove this entry%s"
+                .formatted(
+                    manifest.displayPath(),
+                    entry.position().line(),
+                    entry.rule(),
+                    entry.change() == Change.DISABLE
+                        ? "disabled, so a service may run twice"
+                        : "replaced, so its corrections do not reach this policy",
+                    entry.change() == Change.DISABLE ? "" : " and your rule"))
         .toList();
   }
 }

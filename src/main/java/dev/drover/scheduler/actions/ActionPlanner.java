@@ -95,14 +95,13 @@ public final class ActionPlanner {
     session.insertAll(
         input.colocations().stream()
             .filter(Colocation::dependentNeedsPrimary)
-            .map(
-                each ->
-                    new NeedsPrimary(
-                        each.dependent(),
-                        promotedOrStarted(each.dependentRole()),
-                        each.primary(),
-                        promotedOrStarted(each.primaryRole()),
-                        each.nodeAttribute()))
+            .map(each ->
+                new NeedsPrimary(
+                    each.dependent(),
+                    promotedOrStarted(each.dependentRole()),
+                    each.primary(),
+                    promotedOrStarted(each.primaryRole()),
+                    each.nodeAttribute()))
             .toList());
     session.insertAll(probes.findDelayed(primitives));
   }
@@ -197,9 +196,8 @@ public final class ActionPlanner {
   private Plan toPlan(Graph graph, ActionParameters parameters) {
     List<Action> actions =
         graph.steps().stream()
-            .map(
-                step ->
-                    toAction(step, parameters.of(step, graph.collectives().withVariables(step))))
+            .map(step ->
+                toAction(step, parameters.of(step, graph.collectives().withVariables(step))))
             .toList();
     StepGraph.Resolved resolved = graph.resolved();
     List<ActionDependency> dependencies = resolved.toDependencies();

@@ -170,12 +170,10 @@ final class FencingSteps {
         && step.task() == Task.START
         && resource
             .primitives()
-            .anyMatch(
-                primitive -> {
-                  String node = input.placementOf(primitive).node();
-                  return node != null
-                      && restarts.contains(new RestartsInPlace(primitive.id(), node));
-                });
+            .anyMatch(primitive -> {
+              String node = input.placementOf(primitive).node();
+              return node != null && restarts.contains(new RestartsInPlace(primitive.id(), node));
+            });
   }
 
   /** A guest is down when its host and connection have stopped; nothing in it can stop before. */
@@ -209,12 +207,11 @@ final class FencingSteps {
         .sorted(
             Comparator.comparing(ShutdownOrderBetweenNodes::first)
                 .thenComparing(ShutdownOrderBetweenNodes::next))
-        .forEach(
-            fact ->
-                steps.graph.order(
-                    Objects.requireNonNull(downSteps.get(fact.first())),
-                    Objects.requireNonNull(downSteps.get(fact.next())),
-                    false));
+        .forEach(fact ->
+            steps.graph.order(
+                Objects.requireNonNull(downSteps.get(fact.first())),
+                Objects.requireNonNull(downSteps.get(fact.next())),
+                false));
   }
 
   /** A removed resource that does not stop is left running, because nobody would clean it up. */

@@ -46,10 +46,9 @@ final class NodeLoad {
     Map<String, Long> used = sum(present);
     return added.keySet().stream()
         .filter(name -> added.getOrDefault(name, 0L) > 0)
-        .allMatch(
-            name ->
-                used.getOrDefault(name, 0L) + added.getOrDefault(name, 0L)
-                    <= capacity.getOrDefault(name, 0));
+        .allMatch(name ->
+            used.getOrDefault(name, 0L) + added.getOrDefault(name, 0L)
+                <= capacity.getOrDefault(name, 0));
   }
 
   private Map<String, Long> sum(Collection<ScheduledResource> primitives) {

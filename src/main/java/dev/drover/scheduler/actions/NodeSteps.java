@@ -110,11 +110,10 @@ final class NodeSteps {
         session.values(StartsAfterUnfencing.class, StartsAfterUnfencing::resource);
     List<Step> later =
         onNode.stream()
-            .filter(
-                step ->
-                    !leaves(step, node.id())
-                        && step.task() != Task.NOTIFY
-                        && waiting.contains(resourceOf(step)))
+            .filter(step ->
+                !leaves(step, node.id())
+                    && step.task() != Task.NOTIFY
+                    && waiting.contains(resourceOf(step)))
             .toList();
     Step first = later.stream().filter(step -> step.intervalMs() == 0).findFirst().orElse(null);
     if (demands.isEmpty() && first == null) {
@@ -134,11 +133,10 @@ final class NodeSteps {
     session.facts(StoredDeviceDigest.class).stream()
         .filter(digest -> digest.node().equals(node.id()))
         .sorted(Comparator.comparing(StoredDeviceDigest::device))
-        .forEach(
-            digest -> {
-              parameters.merge("digests-all", digest.allDigest() + ",", String::concat);
-              parameters.merge("digests-secure", digest.publicDigest() + ",", String::concat);
-            });
+        .forEach(digest -> {
+          parameters.merge("digests-all", digest.allDigest() + ",", String::concat);
+          parameters.merge("digests-secure", digest.publicDigest() + ",", String::concat);
+        });
     String key = FencingSteps.key(node.name(), UNFENCE);
     Step unfencing =
         steps.addForNode(

@@ -162,14 +162,13 @@ final class OrderEdges {
     }
     return first
         .primitives()
-        .flatMap(
-            primitive -> {
-              List<Step> arrival = steps.of(primitive, Task.MIGRATE_FROM);
-              if (arrival.isEmpty()) {
-                return steps.of(primitive, task).stream();
-              }
-              return task == Task.START ? arrival.stream() : Stream.empty();
-            })
+        .flatMap(primitive -> {
+          List<Step> arrival = steps.of(primitive, Task.MIGRATE_FROM);
+          if (arrival.isEmpty()) {
+            return steps.of(primitive, task).stream();
+          }
+          return task == Task.START ? arrival.stream() : Stream.empty();
+        })
         .toList();
   }
 

@@ -136,13 +136,9 @@ final class OrderEffects {
     boolean isLeaving = first.task().isStopOrDemote();
     stepsOf(first)
         .filter(step -> step.status() == Status.BLOCKED && !(isLeaving && hasFailed(step)))
-        .forEach(
-            blocked ->
-                prevent(
-                    order.next(),
-                    step -> order.appliesTo(blocked.node(), step.node()),
-                    first,
-                    facts));
+        .forEach(blocked ->
+            prevent(
+                order.next(), step -> order.appliesTo(blocked.node(), step.node()), first, facts));
   }
 
   private void prevent(Side side, Predicate<Step> applies, Side because, List<Object> facts) {
@@ -163,11 +159,9 @@ final class OrderEffects {
     side.resource()
         .primitives()
         .filter(each -> outcomes.liveMove(each) == null)
-        .filter(
-            each ->
-                causes.stream()
-                    .anyMatch(
-                        step -> order.appliesTo(step.node(), input.stateOf(each).currentNode())))
+        .filter(each ->
+            causes.stream()
+                .anyMatch(step -> order.appliesTo(step.node(), input.stateOf(each).currentNode())))
         .forEach(each -> facts.add(new RestartDue(each.id(), side.role(), causeOf(because))));
   }
 

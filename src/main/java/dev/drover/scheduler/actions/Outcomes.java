@@ -166,9 +166,8 @@ final class Outcomes {
   List<Unavailable> findLostRoles() {
     return interruptions.keySet().stream()
         .filter(key -> blocks.containsKey(key) && !unavailable.contains(key))
-        .filter(
-            key ->
-                Objects.requireNonNull(interruptions.get(key)).kind() == Cause.Kind.PROVIDER_STARTS)
+        .filter(key ->
+            Objects.requireNonNull(interruptions.get(key)).kind() == Cause.Kind.PROVIDER_STARTS)
         .sorted(Comparator.comparing(ResourceRole::resource).thenComparing(ResourceRole::role))
         .map(key -> new Unavailable(key.resource, key.role))
         .toList();

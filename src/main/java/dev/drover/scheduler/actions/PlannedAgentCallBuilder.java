@@ -158,11 +158,8 @@ public final class PlannedAgentCallBuilder {
     return node.report().history().stream()
         .filter(history -> !primitive.agent().equals(history.agent()))
         .filter(history -> history.primitive().equals(primitive.name()))
-        .map(
-            history ->
-                FormerSettings.of(history)
-                    .optionsOf(task)
-                    .getOrDefault(OperationOptions.TIMEOUT, "0"))
+        .map(history ->
+            FormerSettings.of(history).optionsOf(task).getOrDefault(OperationOptions.TIMEOUT, "0"))
         .mapToLong(DurationParser::parseMillisOrZero)
         .max()
         .orElse(0);
@@ -197,12 +194,11 @@ public final class PlannedAgentCallBuilder {
     }
     action
         .parameters()
-        .forEach(
-            (name, value) -> {
-              if (!NOT_FOR_AGENTS.contains(name)) {
-                meta.put(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!NOT_FOR_AGENTS.contains(name)) {
+            meta.put(name, value);
+          }
+        });
     return meta;
   }
 

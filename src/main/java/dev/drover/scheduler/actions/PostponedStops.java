@@ -70,11 +70,10 @@ final class PostponedStops {
   private List<Step> findChanges() {
     return steps.graph.steps().stream()
         .filter(step -> step.isExecuted() && step.kind() == ExecutorKind.RESOURCE)
-        .filter(
-            step ->
-                step.task().isStopOrDemote()
-                    || step.task().isStartOrPromote()
-                    || step.task().isMigration())
+        .filter(step ->
+            step.task().isStopOrDemote()
+                || step.task().isStartOrPromote()
+                || step.task().isMigration())
         .toList();
   }
 

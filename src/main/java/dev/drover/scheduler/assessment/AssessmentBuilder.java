@@ -101,14 +101,13 @@ public final class AssessmentBuilder {
   public static List<NodeProblem> pacemakerConflicts(RuleSession session, NodeTable nodes) {
     return groupByText(
         session.facts(PacemakerConflict.class).stream()
-            .map(
-                conflict ->
-                    new NodeWarning(
-                        conflict.node(),
-                        conflict.text(),
-                        conflict.command(),
-                        ProblemId.PACEMAKER_CONFLICT,
-                        conflict.remedy())),
+            .map(conflict ->
+                new NodeWarning(
+                    conflict.node(),
+                    conflict.text(),
+                    conflict.command(),
+                    ProblemId.PACEMAKER_CONFLICT,
+                    conflict.remedy())),
         nodes);
   }
 

@@ -134,10 +134,8 @@ public final class EvaluatedHistories {
     readOrder.readConnections(session);
     Set<String> trustedNodes = session.values(TrustedHistory.class, TrustedHistory::node);
     List<SortedHistory> unread = new ArrayList<>(decisionInput.histories());
-    unread.removeIf(
-        history ->
-            !trustedNodes.contains(history.node())
-                || evaluatedHistoryNumbers.get(history.number()));
+    unread.removeIf(history ->
+        !trustedNodes.contains(history.node()) || evaluatedHistoryNumbers.get(history.number()));
     // If a clone has too many instances, the one that the cluster has not started is the surplus.
     unread.sort(Comparator.comparing(history -> history.recordedHistory().isForeignCopy()));
     return unread;

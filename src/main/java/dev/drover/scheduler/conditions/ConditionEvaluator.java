@@ -193,11 +193,10 @@ public final class ConditionEvaluator {
       }
       return GROUP_REFERENCE
           .matcher(text)
-          .replaceAll(
-              match -> {
-                int group = Integer.parseInt(match.group(1));
-                return Matcher.quoteReplacement(group < groups.size() ? groups.get(group) : "");
-              });
+          .replaceAll(match -> {
+            int group = Integer.parseInt(match.group(1));
+            return Matcher.quoteReplacement(group < groups.size() ? groups.get(group) : "");
+          });
     }
   }
 }

@@ -131,18 +131,16 @@ public record LocationFacts(List<LocationPreference> preferences, Set<String> ex
     Map<String, String> meta = input.resourceValues().meta(resource);
     input
         .attributesByNode()
-        .forEach(
-            (node, attributes) -> {
-              Map<String, String> parameters = input.resourceValues().parameters(resource, node);
-              ConditionContext nodeContext =
-                  context.onNode(attributes).forResource(parameters, meta);
-              Score score = score(rule, nodeContext);
-              if (score != null && ConditionEvaluator.holds(rule.condition(), nodeContext)) {
-                Role role = ConstraintRoles.forLocation(rule.role());
-                preferences.add(
-                    new LocationPreference(rule.id(), resource, node, score, role, discovery));
-              }
-            });
+        .forEach((node, attributes) -> {
+          Map<String, String> parameters = input.resourceValues().parameters(resource, node);
+          ConditionContext nodeContext = context.onNode(attributes).forResource(parameters, meta);
+          Score score = score(rule, nodeContext);
+          if (score != null && ConditionEvaluator.holds(rule.condition(), nodeContext)) {
+            Role role = ConstraintRoles.forLocation(rule.role());
+            preferences.add(
+                new LocationPreference(rule.id(), resource, node, score, role, discovery));
+          }
+        });
   }
 
   /**
@@ -186,10 +184,9 @@ public record LocationFacts(List<LocationPreference> preferences, Set<String> ex
       String javaPattern =
           POSIX_CLASS
               .matcher(posixPattern)
-              .replaceAll(
-                  match ->
-                      Matcher.quoteReplacement(
-                          JAVA_CLASSES.getOrDefault(match.group(1), match.group())));
+              .replaceAll(match ->
+                  Matcher.quoteReplacement(
+                      JAVA_CLASSES.getOrDefault(match.group(1), match.group())));
       try {
         return Optional.of(new ResourceNamePattern(Pattern.compile(javaPattern), inverted));
       } catch (PatternSyntaxException notOne) {

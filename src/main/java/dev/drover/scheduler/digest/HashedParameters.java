@@ -54,12 +54,11 @@ final class HashedParameters {
 
   /** Adds parameters that are part of the digest, unless their names are present already. */
   HashedParameters add(Map<String, String> parameters) {
-    parameters.forEach(
-        (name, value) -> {
-          if (!name.startsWith(META_PREFIX) && !NEVER_HASHED.contains(name)) {
-            values.putIfAbsent(name, value);
-          }
-        });
+    parameters.forEach((name, value) -> {
+      if (!name.startsWith(META_PREFIX) && !NEVER_HASHED.contains(name)) {
+        values.putIfAbsent(name, value);
+      }
+    });
     return this;
   }
 
@@ -82,12 +81,11 @@ final class HashedParameters {
   /** Returns the MD5 sum as 32 hexadecimal digits. */
   String digest() {
     StringBuilder text = new StringBuilder(" <parameters");
-    values.forEach(
-        (name, value) -> {
-          text.append(' ').append(name).append("=\"");
-          escape(text, value);
-          text.append('"');
-        });
+    values.forEach((name, value) -> {
+      text.append(' ').append(name).append("=\"");
+      escape(text, value);
+      text.append('"');
+    });
     return md5(text.append("/>\n").toString());
   }
 
@@ -133,10 +131,8 @@ final class HashedParameters {
       boolean isFenceDevice = current.agent().isFenceDevice();
       return new HashedParameters()
           .add(current.parameters())
-          .filter(
-              name ->
-                  !names.contains(name)
-                      && !(isFenceDevice && READ_BY_CLUSTER.matcher(name).matches()));
+          .filter(name ->
+              !names.contains(name) && !(isFenceDevice && READ_BY_CLUSTER.matcher(name).matches()));
     }
     // Pacemaker records the timeout of a recurring operation in this digest, but compares without
     // it.

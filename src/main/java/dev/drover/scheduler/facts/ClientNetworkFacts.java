@@ -27,27 +27,25 @@ public final class ClientNetworkFacts {
       }
     }
     List<Object> facts = new ArrayList<>();
-    reports.forEach(
-        (node, report) -> {
-          ClientNetworkReport.Loss loss = report.loss();
-          if (loss != null) {
-            facts.add(new ClientNetworkLost(node));
-            facts.addAll(confirmations(node, loss.id(), reports));
-          }
-        });
+    reports.forEach((node, report) -> {
+      ClientNetworkReport.Loss loss = report.loss();
+      if (loss != null) {
+        facts.add(new ClientNetworkLost(node));
+        facts.addAll(confirmations(node, loss.id(), reports));
+      }
+    });
     return facts;
   }
 
   private static List<ClientNetworkWorks> confirmations(
       String lostNode, String lossId, Map<String, ClientNetworkReport> reports) {
     List<ClientNetworkWorks> facts = new ArrayList<>();
-    reports.forEach(
-        (node, report) -> {
-          boolean isKept = report.kept().contains(lossId);
-          if (isKept || report.regained().contains(lossId)) {
-            facts.add(new ClientNetworkWorks(node, lostNode, isKept));
-          }
-        });
+    reports.forEach((node, report) -> {
+      boolean isKept = report.kept().contains(lossId);
+      if (isKept || report.regained().contains(lossId)) {
+        facts.add(new ClientNetworkWorks(node, lostNode, isKept));
+      }
+    });
     return facts;
   }
 }

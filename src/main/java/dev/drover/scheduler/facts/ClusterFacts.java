@@ -155,14 +155,13 @@ final class ClusterFacts {
     Map<String, String> configured =
         new LinkedHashMap<>(
             SettingResolver.resolve(state.configuration().options(), ConditionContext.atTime(now)));
-    configured.forEach(
-        (name, value) -> {
-          if (!defaults.booleanNames().contains(name)) {
-            options.put(name, value.strip().toLowerCase(Locale.ROOT));
-          } else if (ValueParser.isTrue(value) || ValueParser.isFalse(value)) {
-            options.put(name, Boolean.toString(ValueParser.isTrue(value)));
-          }
-        });
+    configured.forEach((name, value) -> {
+      if (!defaults.booleanNames().contains(name)) {
+        options.put(name, value.strip().toLowerCase(Locale.ROOT));
+      } else if (ValueParser.isTrue(value) || ValueParser.isFalse(value)) {
+        options.put(name, Boolean.toString(ValueParser.isTrue(value)));
+      }
+    });
     return options;
   }
 

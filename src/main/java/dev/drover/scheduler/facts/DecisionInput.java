@@ -265,9 +265,8 @@ public final class DecisionInput {
     facts.addAll(FailCountFacts.timesOf(nodes, resources, state.status().memory().clockLag()));
     histories.stream()
         .filter(SortedHistory::mustProbeAgain)
-        .map(
-            history ->
-                new MayHaveChangedManually(history.recordedHistory().resource(), history.node()))
+        .map(history ->
+            new MayHaveChangedManually(history.recordedHistory().resource(), history.node()))
         .forEach(facts::add);
     return facts;
   }

@@ -19,16 +19,15 @@ final class FailCountFacts {
     List<RecordedFailCount> facts = new ArrayList<>();
     for (NodeTable.NodeEntry node : nodes.entries()) {
       FailCount.read(node.attributes(), name -> failName(name, resources))
-          .forEach(
-              (name, failCount) ->
-                  facts.add(
-                      new RecordedFailCount(
-                          name,
-                          InstanceName.primitiveOf(name),
-                          node.id(),
-                          failCount.count().value(),
-                          lag.secondsOnPresentClock(
-                              Objects.requireNonNullElse(failCount.lastFailure(), 0L)))));
+          .forEach((name, failCount) ->
+              facts.add(
+                  new RecordedFailCount(
+                      name,
+                      InstanceName.primitiveOf(name),
+                      node.id(),
+                      failCount.count().value(),
+                      lag.secondsOnPresentClock(
+                          Objects.requireNonNullElse(failCount.lastFailure(), 0L)))));
     }
     return facts;
   }

@@ -47,12 +47,11 @@ public final class FencingTopologyBuilder {
     return configuration
         .allResources()
         .filter(each -> each.agent() != null && each.agent().isFenceDevice())
-        .map(
-            device -> {
-              AgentId agent = Objects.requireNonNull(device.agent());
-              ConditionContext context = ConditionContext.atTime(now).withAgent(agent);
-              return FencingDeviceReader.read(
-                  device.id(), agent.type(), SettingResolver.resolve(device.parameters(), context));
-            });
+        .map(device -> {
+          AgentId agent = Objects.requireNonNull(device.agent());
+          ConditionContext context = ConditionContext.atTime(now).withAgent(agent);
+          return FencingDeviceReader.read(
+              device.id(), agent.type(), SettingResolver.resolve(device.parameters(), context));
+        });
   }
 }

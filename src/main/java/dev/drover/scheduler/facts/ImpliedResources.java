@@ -105,11 +105,10 @@ final class ImpliedResources {
   private void findGuestNode(ResourceConfig resource) {
     GuestNodeConfig.of(resource)
         .filter(guestNode -> usedNames.add(guestNode.node()))
-        .ifPresent(
-            guestNode -> {
-              impliedNodes.put(guestNode.node(), NodeKind.GUEST);
-              guestConnections.add(ImpliedConnections.createForGuestNode(guestNode, resource.id()));
-            });
+        .ifPresent(guestNode -> {
+          impliedNodes.put(guestNode.node(), NodeKind.GUEST);
+          guestConnections.add(ImpliedConnections.createForGuestNode(guestNode, resource.id()));
+        });
   }
 
   /** Adds the nodes of connections that are recorded in the history but no longer configured. */

@@ -52,9 +52,8 @@ public final class MaskedDigests {
 
   private NodeState replace(NodeState node) {
     Map<String, String> attributes = new LinkedHashMap<>(node.attributes());
-    attributes.replaceAll(
-        (name, value) ->
-            UnfencingDigests.isAttribute(name) ? replaceUnfencingDigests(node, value) : value);
+    attributes.replaceAll((name, value) ->
+        UnfencingDigests.isAttribute(name) ? replaceUnfencingDigests(node, value) : value);
     return node.publicCopyWith(
         attributes,
         node.history().stream()
@@ -68,13 +67,12 @@ public final class MaskedDigests {
         currentDigests(original, originalParameters, node, resource, record);
     Map<String, String> after = currentDigests(masked, maskedParameters, node, resource, record);
     Map<String, String> attributes = new LinkedHashMap<>(record.attributes());
-    attributes.replaceAll(
-        (name, value) -> {
-          if (!name.endsWith("-digest")) {
-            return value;
-          }
-          return value.equals(before.get(name)) ? after.getOrDefault(name, OUTDATED) : OUTDATED;
-        });
+    attributes.replaceAll((name, value) -> {
+      if (!name.endsWith("-digest")) {
+        return value;
+      }
+      return value.equals(before.get(name)) ? after.getOrDefault(name, OUTDATED) : OUTDATED;
+    });
     return record.withAttributes(attributes);
   }
 

@@ -129,23 +129,22 @@ public final class MemoryFacts {
     }
     attributes
         .values()
-        .forEach(
-            (name, value) -> {
-              RememberedAttributes.Value last = value.toPresentClock(memory.clockLag());
-              long changedAt = seconds(last.changedAt());
-              long age = Math.max(0, now.getEpochSecond() - changedAt);
-              long lastPositive =
-                  ValueParser.parseWholePart(Objects.toString(last.lastPositive(), ""), 0);
-              facts.add(
-                  new LastNodeAttribute(
-                      node.id(),
-                      name,
-                      last.text(),
-                      changedAt,
-                      age,
-                      seconds(last.erasedAt()),
-                      lastPositive));
-            });
+        .forEach((name, value) -> {
+          RememberedAttributes.Value last = value.toPresentClock(memory.clockLag());
+          long changedAt = seconds(last.changedAt());
+          long age = Math.max(0, now.getEpochSecond() - changedAt);
+          long lastPositive =
+              ValueParser.parseWholePart(Objects.toString(last.lastPositive(), ""), 0);
+          facts.add(
+              new LastNodeAttribute(
+                  node.id(),
+                  name,
+                  last.text(),
+                  changedAt,
+                  age,
+                  seconds(last.erasedAt()),
+                  lastPositive));
+        });
   }
 
   private static String id(NodeTable nodes, String name) {

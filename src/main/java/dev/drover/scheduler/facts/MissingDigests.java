@@ -41,11 +41,10 @@ public final class MissingDigests {
     if (primitive == null || nodeEntry == null) {
       return history;
     }
-    return history.mapOperations(
-        record ->
-            ParameterDigests.isRecorded(record)
-                ? record
-                : withDigest(record, primitive, nodeEntry.id()));
+    return history.mapOperations(record ->
+        ParameterDigests.isRecorded(record)
+            ? record
+            : withDigest(record, primitive, nodeEntry.id()));
   }
 
   private OperationRecord withDigest(

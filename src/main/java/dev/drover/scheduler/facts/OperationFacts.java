@@ -103,15 +103,14 @@ public final class OperationFacts {
     Map<String, String> all = new LinkedHashMap<>(parameters);
     primitive
         .options()
-        .forEach(
-            (name, value) -> {
-              if (name.startsWith(RoleCommand.PREFIX)
-                  || name.equals(OtherSignerCodes.OPTION)
-                  || (CheckOptions.belongsToMonitor(name, primitive.options())
-                      && runsChecks(primitive, operation))) {
-                all.put(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (name.startsWith(RoleCommand.PREFIX)
+              || name.equals(OtherSignerCodes.OPTION)
+              || (CheckOptions.belongsToMonitor(name, primitive.options())
+                  && runsChecks(primitive, operation))) {
+            all.put(name, value);
+          }
+        });
     return all;
   }
 

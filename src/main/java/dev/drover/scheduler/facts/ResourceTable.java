@@ -189,11 +189,10 @@ public final class ResourceTable {
       ranks.put(root, lastRank);
       root.members().stream()
           .filter(member -> root.kind() == ResourceKind.BUNDLE && member.isClone())
-          .forEach(
-              clone ->
-                  clone
-                      .members()
-                      .sort(Comparator.comparingInt(i -> positions.getOrDefault(i.id(), 0))));
+          .forEach(clone ->
+              clone
+                  .members()
+                  .sort(Comparator.comparingInt(i -> positions.getOrDefault(i.id(), 0))));
     }
     roots.sort(Comparator.comparingInt(root -> ranks.getOrDefault(root, 0)));
   }

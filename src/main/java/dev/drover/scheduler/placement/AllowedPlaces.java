@@ -109,9 +109,8 @@ final class AllowedPlaces {
       nodesOfInstances.put(
           instance,
           input.nodes().stream()
-              .filter(
-                  node ->
-                      node == own.get(instance) || node == instance.node || vacant.contains(node))
+              .filter(node ->
+                  node == own.get(instance) || node == instance.node || vacant.contains(node))
               .toList());
     }
   }

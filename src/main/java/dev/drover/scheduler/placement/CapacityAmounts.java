@@ -97,10 +97,9 @@ public final class CapacityAmounts {
   /** Adds up what some resources require of each capacity. */
   static Map<String, Integer> sum(Stream<ScoredResource> resources) {
     Map<String, Integer> sums = new HashMap<>();
-    resources.forEach(
-        each ->
-            each.requiredCapacity.forEach(
-                (name, amount) -> sums.merge(name, amount, CapacityAmounts::add)));
+    resources.forEach(each ->
+        each.requiredCapacity.forEach(
+            (name, amount) -> sums.merge(name, amount, CapacityAmounts::add)));
     return sums;
   }
 
@@ -110,9 +109,8 @@ public final class CapacityAmounts {
 
   static Map<String, Integer> parse(Map<String, String> values) {
     Map<String, Integer> numbers = new TreeMap<>();
-    values.forEach(
-        (name, value) ->
-            numbers.put(name, (int) Math.min(Integer.MAX_VALUE, ValueParser.parseLong(value, 0))));
+    values.forEach((name, value) ->
+        numbers.put(name, (int) Math.min(Integer.MAX_VALUE, ValueParser.parseLong(value, 0))));
     return numbers;
   }
 }

@@ -83,13 +83,11 @@ record ColocationLink(
   boolean hasPresentPrimaryAt(TargetNode node) {
     Object location = locationOf(node, dependent);
     return primaries.stream()
-        .filter(
-            each ->
-                primaryRole == null
-                    || each.presentPlace().isPromoted() == (primaryRole == Role.PROMOTED))
-        .anyMatch(
-            each ->
-                each.currentNode != null && locationOf(each.currentNode, each).equals(location));
+        .filter(each ->
+            primaryRole == null
+                || each.presentPlace().isPromoted() == (primaryRole == Role.PROMOTED))
+        .anyMatch(each ->
+            each.currentNode != null && locationOf(each.currentNode, each).equals(location));
   }
 
   boolean hasPrimaryAt(TargetNode node) {

@@ -110,12 +110,11 @@ final class GreedyPass {
       return List.of();
     }
     List<ScoredResource> violators = new ArrayList<>(link.dependentPrimitives());
-    violators.removeIf(
-        each ->
-            each.node == null
-                || (each.isHeld() && !each.isHeldByPolicy)
-                || (!link.affectsPlacement() && each.role != Role.PROMOTED)
-                || link.score(link.hasPrimaryAt(each.node)) == 0);
+    violators.removeIf(each ->
+        each.node == null
+            || (each.isHeld() && !each.isHeldByPolicy)
+            || (!link.affectsPlacement() && each.role != Role.PROMOTED)
+            || link.score(link.hasPrimaryAt(each.node)) == 0);
     return violators;
   }
 

@@ -208,12 +208,11 @@ final class NodeRanking {
       companion
           .resource()
           .avoidedNodes
-          .forEach(
-              (node, cause) -> {
-                if (companion.sharesNode() && preference.on(node) == 0 && !waitsOn(node)) {
-                  preference.add(node, NodeScores.BAN, cause);
-                }
-              });
+          .forEach((node, cause) -> {
+            if (companion.sharesNode() && preference.on(node) == 0 && !waitsOn(node)) {
+              preference.add(node, NodeScores.BAN, cause);
+            }
+          });
     }
     addIfNodeRemains(preference);
   }

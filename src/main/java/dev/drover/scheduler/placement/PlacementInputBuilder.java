@@ -382,9 +382,8 @@ public final class PlacementInputBuilder {
     Role primaryRole = primary.isPromotable() ? colocation.primaryRole() : null;
     // In a bundle, only the bundled resource has a role.
     List<ScoredResource> primaries =
-        primary.primitives(
-            each ->
-                primaryRole != null && each.hasInstances() ? each.members : marking.apply(each));
+        primary.primitives(each ->
+            primaryRole != null && each.hasInstances() ? each.members : marking.apply(each));
     Role dependentRole = dependent.isPromotable() ? colocation.dependentRole() : null;
     for (ScoredResource each : ends(dependent, PlacementInputBuilder::dependentMembers)) {
       ColocationLink link =

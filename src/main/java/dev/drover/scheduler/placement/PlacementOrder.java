@@ -92,10 +92,9 @@ final class PlacementOrder {
         ranking.resource.primaries.stream()
             .filter(link -> link.colocation().score().isInfinity())
             .filter(link -> link.colocation().nodeAttribute().equals(Colocation.NODE))
-            .anyMatch(
-                link ->
-                    link.primaries().stream()
-                        .allMatch(each -> each.preferences.on(node) == NodeScores.BAN));
+            .anyMatch(link ->
+                link.primaries().stream()
+                    .allMatch(each -> each.preferences.on(node) == NodeScores.BAN));
     return losesPrimary || !node.isAvailable() ? NodeScores.BAN : ranking.total.on(node);
   }
 
@@ -155,13 +154,10 @@ final class PlacementOrder {
     return clone.dependents.stream()
         .filter(back -> back.primaryRole() != null && back.isMandatory())
         .flatMap(back -> back.dependent().primitives().stream())
-        .anyMatch(
-            dependent ->
-                link.primaries().stream()
-                    .anyMatch(
-                        each ->
-                            each == dependent
-                                || (each.parent != null && each.parent == dependent.parent)));
+        .anyMatch(dependent ->
+            link.primaries().stream()
+                .anyMatch(each ->
+                    each == dependent || (each.parent != null && each.parent == dependent.parent)));
   }
 
   /**

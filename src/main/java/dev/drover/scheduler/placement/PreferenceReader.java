@@ -237,17 +237,13 @@ final class PreferenceReader {
   private void readConfinements(Class<? extends Confinement> kind) {
     Map<String, List<Confinement>> byResource =
         session.facts(kind).stream().collect(Collectors.groupingBy(Confinement::resource));
-    byResource.forEach(
-        (id, facts) -> {
-          for (TargetNode target : input.nodes()) {
-            if (facts.stream().noneMatch(fact -> fact.node().equals(target.id))) {
-              apply(
-                  id,
-                  target.id,
-                  (each, node) -> addToAll(each, node, NodeScores.BAN, facts.get(0)));
-            }
-          }
-        });
+    byResource.forEach((id, facts) -> {
+      for (TargetNode target : input.nodes()) {
+        if (facts.stream().noneMatch(fact -> fact.node().equals(target.id))) {
+          apply(id, target.id, (each, node) -> addToAll(each, node, NodeScores.BAN, facts.get(0)));
+        }
+      }
+    });
   }
 
   /** Reserved nodes, and all nodes of an opt-in cluster, are only for resources that name them. */

@@ -13,13 +13,12 @@ final class PresentPlaces {
   static List<MayStay> findAllowed(PlacementInput input) {
     return input.roots().stream()
         .flatMap(root -> root.primitives().stream())
-        .<MayStay>mapMulti(
-            (primitive, allowed) -> {
-              TargetNode node = primitive.currentNode;
-              if (node != null && mayStay(primitive, node, input)) {
-                allowed.accept(new MayStay(primitive.id(), node.id));
-              }
-            })
+        .<MayStay>mapMulti((primitive, allowed) -> {
+          TargetNode node = primitive.currentNode;
+          if (node != null && mayStay(primitive, node, input)) {
+            allowed.accept(new MayStay(primitive.id(), node.id));
+          }
+        })
         .toList();
   }
 

@@ -273,12 +273,11 @@ final class PromotionChooser {
     Comparator<RankedInstance> order = (one, other) -> 0;
     for (PromotionCriterion criterion : options.promotionCriteria()) {
       order =
-          order.thenComparingInt(
-              each ->
-                  switch (criterion) {
-                    case PROMOTION_SCORE -> -each.score();
-                    case CURRENT_ROLE -> -claimToRole(each.first());
-                  });
+          order.thenComparingInt(each ->
+              switch (criterion) {
+                case PROMOTION_SCORE -> -each.score();
+                case CURRENT_ROLE -> -claimToRole(each.first());
+              });
     }
     return order
         .thenComparing(this::displacesDependent)

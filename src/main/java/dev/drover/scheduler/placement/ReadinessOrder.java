@@ -74,11 +74,10 @@ final class ReadinessOrder {
   private static boolean hasToStart(RankedInstance ranked) {
     return ranked.instance().primitives().stream()
         .map(each -> each.state)
-        .anyMatch(
-            state ->
-                !state.isActiveOn(ranked.node().id)
-                    || state.startPending()
-                    || (state.failed() && state.stopIfFailed()));
+        .anyMatch(state ->
+            !state.isActiveOn(ranked.node().id)
+                || state.startPending()
+                || (state.failed() && state.stopIfFailed()));
   }
 
   private static Readiness readinessOf(RankedInstance ranked) {

@@ -72,13 +72,12 @@ final class TargetNode {
       return Map.of();
     }
     Map<String, Integer> missing = new TreeMap<>();
-    required.forEach(
-        (kind, amount) -> {
-          int free = freeCapacity.getOrDefault(kind, 0);
-          if (amount > 0 && amount > free) {
-            missing.put(kind, amount - free);
-          }
-        });
+    required.forEach((kind, amount) -> {
+      int free = freeCapacity.getOrDefault(kind, 0);
+      if (amount > 0 && amount > free) {
+        missing.put(kind, amount - free);
+      }
+    });
     return missing;
   }
 

@@ -106,12 +106,10 @@ public final class DecisionReviewer {
         .map(description -> description.contract().concludedUntil())
         .filter(StageNames.ALL::contains)
         .filter(last -> StageNames.ALL.indexOf(last) < StageNames.ALL.indexOf(rule.stage()))
-        .map(
-            last ->
-                Objection.of(
-                    "Drover reads such facts for the last time after the stage `%s`"
-                        .formatted(last),
-                    "move the rule to `%s`".formatted(last)));
+        .map(last ->
+            Objection.of(
+                "Drover reads such facts for the last time after the stage `%s`".formatted(last),
+                "move the rule to `%s`".formatted(last)));
   }
 
   private RuleWarning describe(
@@ -132,22 +130,21 @@ public final class DecisionReviewer {
       NumberRead read, DecisionFacts decision, Supplier<FactMask> mask) {
     return UnreadableNumbers.find(read, decision)
         .map(text -> mask.get().maskText(Secrets.maskValue(read.name(), text)))
-        .map(
-            text ->
-                new RuleWarning(
-                    read.rule().name(),
-                    read.name(),
-                    "%s: the rule `%s` reads `%s` as %s, but its value is `%s`"
-                        .formatted(
-                            rules.positionOf(read.rule()),
-                            read.rule().name(),
-                            read.name(),
-                            read.form().description(),
-                            text),
-                    read.fact() == null
-                        ? "correct the option; if such text is expected, add a condition on `option(\"%s\")`"
-                            .formatted(read.name())
-                        : "correct the value; if such text is expected, add a condition such as `value != \"%s\"`"
-                            .formatted(text)));
+        .map(text ->
+            new RuleWarning(
+                read.rule().name(),
+                read.name(),
+                "%s: the rule `%s` reads `%s` as %s, but its value is `%s`"
+                    .formatted(
+                        rules.positionOf(read.rule()),
+                        read.rule().name(),
+                        read.name(),
+                        read.form().description(),
+                        text),
+                read.fact() == null
+                    ? "correct the option; if such text is expected, add a condition on `option(\"%s\")`"
+                        .formatted(read.name())
+                    : "correct the value; if such text is expected, add a condition such as `value != \"%s\"`"
+                        .formatted(text)));
   }
 }

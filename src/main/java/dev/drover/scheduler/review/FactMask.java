@@ -65,14 +65,13 @@ public final class FactMask {
   String writeBriefly(Object fact) {
     Map<String, @Nullable Object> fields = fieldsOf(fact);
     FactFields.valuesOf(fact)
-        .forEach(
-            (name, value) -> {
-              if (value instanceof RecordedResult || value instanceof Operation) {
-                fields.put(name, value.toString());
-              } else if (value == null) {
-                fields.remove(name);
-              }
-            });
+        .forEach((name, value) -> {
+          if (value instanceof RecordedResult || value instanceof Operation) {
+            fields.put(name, value.toString());
+          } else if (value == null) {
+            fields.remove(name);
+          }
+        });
     return fact.getClass().getSimpleName() + ": " + FactWriter.writeValue(fields);
   }
 
@@ -113,14 +112,13 @@ public final class FactMask {
     }
     if (value instanceof Map<?, ?> settings) {
       Map<String, @Nullable Object> masked = new TreeMap<>();
-      settings.forEach(
-          (key, each) ->
-              masked.put(
-                  String.valueOf(key),
-                  mask(
-                      each instanceof String text
-                          ? Secrets.maskValue(String.valueOf(key), text)
-                          : each)));
+      settings.forEach((key, each) ->
+          masked.put(
+              String.valueOf(key),
+              mask(
+                  each instanceof String text
+                      ? Secrets.maskValue(String.valueOf(key), text)
+                      : each)));
       return masked;
     }
     if (value instanceof Collection<?> items) {

@@ -26,12 +26,11 @@ public final class LateConclusions {
   /** Notes which conclusions the latest evaluation has seen. */
   public void noteEvaluation(EvaluatedHistories histories) {
     readConclusions()
-        .forEach(
-            (fact, history) -> {
-              if (!evaluatedHistories.contains(history)) {
-                inTime.add(fact);
-              }
-            });
+        .forEach((fact, history) -> {
+          if (!evaluatedHistories.contains(history)) {
+            inTime.add(fact);
+          }
+        });
     histories.entries().forEach(entry -> evaluatedHistories.add(entry.history().id()));
   }
 

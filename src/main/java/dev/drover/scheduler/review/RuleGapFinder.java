@@ -75,10 +75,8 @@ public final class RuleGapFinder {
     return finder.gaps.stream()
         .distinct()
         .sorted(IN_FIXED_ORDER)
-        .filter(
-            gap ->
-                reported.add(gap.fact())
-                    || gap.fact().equals(FailureResponse.class.getSimpleName()))
+        .filter(gap ->
+            reported.add(gap.fact()) || gap.fact().equals(FailureResponse.class.getSimpleName()))
         .toList();
   }
 

@@ -57,14 +57,13 @@ public final class HandoverFacts {
     ResourceConfig follower = state.configuration().findResource(name).orElseThrow();
     return CheckConfig.in(SettingSet.combine(follower.meta())).stream()
         .filter(check -> check.readsBlockTime() && signer.attribute().equals(check.attribute()))
-        .map(
-            check ->
-                new ChainFollower(
-                    signer.resource(),
-                    name,
-                    outermostOf(name),
-                    !check.appliesTo(false),
-                    epochOf(check)))
+        .map(check ->
+            new ChainFollower(
+                signer.resource(),
+                name,
+                outermostOf(name),
+                !check.appliesTo(false),
+                epochOf(check)))
         .distinct()
         .toList();
   }

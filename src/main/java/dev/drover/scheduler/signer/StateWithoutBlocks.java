@@ -80,12 +80,11 @@ public record StateWithoutBlocks(ClusterState rest, List<Block> blocks) {
   /** The rules only compare the blocks of trials with each other. */
   private static Map<String, FollowerTrial> withRanks(Map<String, FollowerTrial> trials) {
     Map<String, FollowerTrial> ranked = new HashMap<>(trials);
-    ranked.replaceAll(
-        (node, trial) -> {
-          long rank =
-              trials.values().stream().filter(each -> each.blockTime() < trial.blockTime()).count();
-          return new FollowerTrial(trial.isCurrent(), trial.reception(), 0, rank, 0);
-        });
+    ranked.replaceAll((node, trial) -> {
+      long rank =
+          trials.values().stream().filter(each -> each.blockTime() < trial.blockTime()).count();
+      return new FollowerTrial(trial.isCurrent(), trial.reception(), 0, rank, 0);
+    });
     return ranked;
   }
 

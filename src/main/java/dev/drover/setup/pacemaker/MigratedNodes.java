@@ -118,14 +118,13 @@ public record MigratedNodes(Map<String, Node> nodes, List<String> differences) {
         .flatMap(match -> members.stream().filter(match))
         .map(NodeConfig::name)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new InputException(
-                    file,
-                    "the node `" + node.label() + "`",
-                    "a node of the CIB: "
-                        + String.join(", ", members.stream().map(NodeConfig::name).toList()),
-                    "take both files from the same cluster, or give the node its `name` in a copy of this file"));
+        .orElseThrow(() ->
+            new InputException(
+                file,
+                "the node `" + node.label() + "`",
+                "a node of the CIB: "
+                    + String.join(", ", members.stream().map(NodeConfig::name).toList()),
+                "take both files from the same cluster, or give the node its `name` in a copy of this file"));
   }
 
   private void add(String name, String hosts, boolean hadVote) {
@@ -159,10 +158,9 @@ public record MigratedNodes(Map<String, Node> nodes, List<String> differences) {
     return nodes.values().stream()
         .filter(node -> node.role == PeerRole.WITNESS)
         .findFirst()
-        .map(
-            witness ->
-                "the quorum device: a witness with one vote replaces it, so install Drover on "
-                    + witness.hosts)
+        .map(witness ->
+            "the quorum device: a witness with one vote replaces it, so install Drover on "
+                + witness.hosts)
         .orElse("the quorum device: no witness replaces it");
   }
 
@@ -174,9 +172,8 @@ public record MigratedNodes(Map<String, Node> nodes, List<String> differences) {
           SettingSet.combine(resource.parameters()).getOrDefault("server", resource.id()));
     }
     GuestNodeConfig.of(resource)
-        .ifPresent(
-            guest ->
-                addWorker(guest.node(), Objects.requireNonNullElse(guest.address(), guest.node())));
+        .ifPresent(guest ->
+            addWorker(guest.node(), Objects.requireNonNullElse(guest.address(), guest.node())));
   }
 
   private void addWorker(String name, String host) {

@@ -84,9 +84,8 @@ public record PacemakerExport(
       // The reader does not know the properties of agents, which are carried over.
       export
           .overrides()
-          .forEach(
-              override ->
-                  warnings.removeIf(warning -> override.name().contentEquals(warning.found())));
+          .forEach(override ->
+              warnings.removeIf(warning -> override.name().contentEquals(warning.found())));
       warnings.stream().map(InputProblem::toString).distinct().forEach(onWarning);
       export.requireKnownStandards(input.name());
       return export;
@@ -98,9 +97,8 @@ public record PacemakerExport(
         state
             .configuration()
             .allResources()
-            .filter(
-                each ->
-                    each.agent() != null && UNSUPPORTED_STANDARDS.contains(each.agent().standard()))
+            .filter(each ->
+                each.agent() != null && UNSUPPORTED_STANDARDS.contains(each.agent().standard()))
             .map(each -> "`%s` (%s)".formatted(each.id(), each.agent()))
             .toList();
     if (!found.isEmpty()) {
@@ -172,10 +170,8 @@ public record PacemakerExport(
         .configuration()
         .allResources()
         .filter(resource -> resource.kind() == ResourceKind.PRIMITIVE)
-        .anyMatch(
-            resource ->
-                attribute.startsWith(resource.id() + "-")
-                    || attribute.startsWith(resource.id() + "_"));
+        .anyMatch(resource ->
+            attribute.startsWith(resource.id() + "-") || attribute.startsWith(resource.id() + "_"));
   }
 
   private boolean isConditional(String attribute) {

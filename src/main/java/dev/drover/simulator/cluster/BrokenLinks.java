@@ -55,9 +55,8 @@ final class BrokenLinks {
     List<List<String>> groups = new ArrayList<>();
     while (members.stream().anyMatch(remaining::contains)) {
       Comparator<String> byChance =
-          Comparator.comparing(
-                  (String member) ->
-                      member.equals(leader) && 2 * reachedBy(member, remaining).size() > votes)
+          Comparator.comparing((String member) ->
+                  member.equals(leader) && 2 * reachedBy(member, remaining).size() > votes)
               .thenComparing(member -> reachedBy(member, remaining).size());
       String chosen = members.stream().filter(remaining::contains).max(byChance).orElseThrow();
       List<String> group = reachedBy(chosen, remaining);

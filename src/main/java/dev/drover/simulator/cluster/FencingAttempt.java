@@ -31,10 +31,9 @@ public record FencingAttempt(
 
   public boolean hasSucceeded() {
     return started.decision().performedActions().stream()
-        .anyMatch(
-            performed ->
-                performed.succeeded()
-                    && performed.startTime().equals(started.startTime())
-                    && performed.action().equals(started.action()));
+        .anyMatch(performed ->
+            performed.succeeded()
+                && performed.startTime().equals(started.startTime())
+                && performed.action().equals(started.action()));
   }
 }

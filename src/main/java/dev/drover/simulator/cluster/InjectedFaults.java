@@ -114,11 +114,10 @@ public final class InjectedFaults {
   }
 
   public void repair(AgentEvent.AgentRepaired event, Set<String> services) {
-    faults.removeIf(
-        fault ->
-            fault.affectsAnyOf(services)
-                && (event.operation() == null || fault.operation.equals(event.operation()))
-                && (event.node() == null || fault.node == null || event.node().equals(fault.node)));
+    faults.removeIf(fault ->
+        fault.affectsAnyOf(services)
+            && (event.operation() == null || fault.operation.equals(event.operation()))
+            && (event.node() == null || fault.node == null || event.node().equals(fault.node)));
   }
 
   public void setHealth(String device, Health health) {

@@ -116,10 +116,9 @@ public final class SimulatedCheckRunner {
     PlannedOperation operation = assignment.operation();
     String service = operation.entry().resource();
     if (!CheckConfig.in(assignment.call().meta()).isEmpty()) {
-      update(
-          monitor ->
-              monitor.node().equals(operation.node())
-                  && monitor.operation().resource().equals(service));
+      update(monitor ->
+          monitor.node().equals(operation.node())
+              && monitor.operation().resource().equals(service));
     }
   }
 
@@ -134,19 +133,18 @@ public final class SimulatedCheckRunner {
         running.keySet().stream().filter(key -> !monitors.containsKey(key)).toList();
     ended.forEach(key -> Objects.requireNonNull(running.remove(key)).stop());
     List<SimulatedChecks> added = new ArrayList<>();
-    monitors.forEach(
-        (key, monitor) -> {
-          if (!running.containsKey(key) && mayBegin.test(monitor)) {
-            SimulatedChecks checks =
-                new SimulatedChecks(
-                    world,
-                    monitor,
-                    optionsOf(monitor),
-                    startupTimes.computeIfAbsent(monitor.node(), node -> new StartupTimes()));
-            running.put(key, checks);
-            added.add(checks);
-          }
-        });
+    monitors.forEach((key, monitor) -> {
+      if (!running.containsKey(key) && mayBegin.test(monitor)) {
+        SimulatedChecks checks =
+            new SimulatedChecks(
+                world,
+                monitor,
+                optionsOf(monitor),
+                startupTimes.computeIfAbsent(monitor.node(), node -> new StartupTimes()));
+        running.put(key, checks);
+        added.add(checks);
+      }
+    });
     added.forEach(SimulatedChecks::begin);
   }
 

@@ -37,11 +37,10 @@ final class SimulatedClientNetwork {
     machines = world.machines();
     Map<String, Loss> losses = ClientNetworkReport.lossesIn(initial);
     Instant earlier = machines.clock().minus(DETECTION_TIME);
-    losses.forEach(
-        (node, loss) -> {
-          machines.setClientNetwork(node, false);
-          observerOf(node).interruptedAt = earlier;
-        });
+    losses.forEach((node, loss) -> {
+      machines.setClientNetwork(node, false);
+      observerOf(node).interruptedAt = earlier;
+    });
     for (NodeState node : initial.nodes()) {
       boolean hasKept =
           losses.isEmpty()

@@ -88,11 +88,8 @@ public final class SimulatedHandovers {
     HandoverForecast forecast = forecast(block);
     return world.checks().activeChecks().stream()
         .filter(active -> active.check().readsBlockTime())
-        .flatMap(
-            active ->
-                forecast
-                    .findReportTime(active.node(), block.after, world.machines().clock())
-                    .stream());
+        .flatMap(active ->
+            forecast.findReportTime(active.node(), block.after, world.machines().clock()).stream());
   }
 
   /** Returns by when a wait goes to an idle node that would get the block, if there is one. */

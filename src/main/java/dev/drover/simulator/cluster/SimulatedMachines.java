@@ -344,11 +344,8 @@ public final class SimulatedMachines {
 
   private List<String> namesOf(Predicate<Machine> condition) {
     return machines.values().stream()
-        .filter(
-            machine ->
-                machine.isMember
-                    || machine.isWitness
-                    || (hasWorkerNodes && machine.daemonStarts > 0))
+        .filter(machine ->
+            machine.isMember || machine.isWitness || (hasWorkerNodes && machine.daemonStarts > 0))
         .filter(condition)
         .map(Machine::name)
         .toList();
@@ -365,14 +362,12 @@ public final class SimulatedMachines {
   public static Map<String, Role> rolesByMachine(
       Map<String, Map<String, Role>> runningServices, String name) {
     Map<String, Role> rolesByMachine = new LinkedHashMap<>();
-    runningServices.forEach(
-        (machine, services) ->
-            services.forEach(
-                (service, role) -> {
-                  if (ServiceNames.isInstanceOf(service, name)) {
-                    rolesByMachine.merge(machine, role, BinaryOperator.maxBy(Role::compareTo));
-                  }
-                }));
+    runningServices.forEach((machine, services) ->
+        services.forEach((service, role) -> {
+          if (ServiceNames.isInstanceOf(service, name)) {
+            rolesByMachine.merge(machine, role, BinaryOperator.maxBy(Role::compareTo));
+          }
+        }));
     return rolesByMachine;
   }
 
@@ -382,11 +377,10 @@ public final class SimulatedMachines {
       return name + " runs nowhere";
     }
     return rolesByMachine.entrySet().stream()
-        .map(
-            place ->
-                place.getValue() == Role.STARTED
-                    ? place.getKey()
-                    : place.getKey() + " as " + place.getValue())
+        .map(place ->
+            place.getValue() == Role.STARTED
+                ? place.getKey()
+                : place.getKey() + " as " + place.getValue())
         .collect(Collectors.joining(" and ", name + " runs on ", ""));
   }
 }

@@ -82,18 +82,16 @@ public final class SimulatedMembership {
   public void update() {
     List<PartitionSnapshot> before =
         partitions.stream()
-            .map(
-                partition ->
-                    new PartitionSnapshot(partition, partition.members(), partition.state()))
+            .map(partition ->
+                new PartitionSnapshot(partition, partition.members(), partition.state()))
             .toList();
     // Only a partition with quorum can replicate its memory, which outlasts all its members.
     before.stream()
         .map(snapshot -> snapshot.state.status())
         .filter(ReportedClusterStatus::quorate)
         .findFirst()
-        .ifPresent(
-            status ->
-                initialStateOfNewMembers = initialStateOfNewMembers.withMemory(status.memory()));
+        .ifPresent(status ->
+            initialStateOfNewMembers = initialStateOfNewMembers.withMemory(status.memory()));
     List<Partition> after = new ArrayList<>();
     Set<Partition> reused = new HashSet<>();
     for (List<String> newMembers : machines.reachableGroups()) {

@@ -174,22 +174,21 @@ public final class SimulatedMonitors {
             monitor.operation(),
             monitor.intervalMs(),
             monitor.exitCode());
-    due.partition.updateState(
-        (StatusDraft status) -> {
-          NodeDraft node = status.node(due.node);
-          // a failure of a recurring monitor is never fatal
-          FailureCounter.count(
-              node,
-              service,
-              monitor.operation(),
-              monitor.intervalMs(),
-              result.exitCode(),
-              false,
-              machines.clock());
-          OperationHistoryWriter.recordResult(node, entry, result, machines.clock());
-          OperationEffects.recordSignerConflict(status, due.node, entry, result, machines.clock());
-          ClaimRecorder.monitorEnded(node, entry, result);
-        });
+    due.partition.updateState((StatusDraft status) -> {
+      NodeDraft node = status.node(due.node);
+      // a failure of a recurring monitor is never fatal
+      FailureCounter.count(
+          node,
+          service,
+          monitor.operation(),
+          monitor.intervalMs(),
+          result.exitCode(),
+          false,
+          machines.clock());
+      OperationHistoryWriter.recordResult(node, entry, result, machines.clock());
+      OperationEffects.recordSignerConflict(status, due.node, entry, result, machines.clock());
+      ClaimRecorder.monitorEnded(node, entry, result);
+    });
   }
 
   /** Returns all recurring monitors that run, except those that reported a failure already. */

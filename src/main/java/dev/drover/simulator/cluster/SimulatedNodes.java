@@ -140,20 +140,18 @@ public final class SimulatedNodes {
       return world.membership().partitionOf(node);
     }
     return world.membership().partitions().stream()
-        .filter(
-            each ->
-                hasDaemon(node)
-                    ? each.controller().pendingOperations().contains(operation.assignment)
-                    : each.equals(operation.assignedBy))
+        .filter(each ->
+            hasDaemon(node)
+                ? each.controller().pendingOperations().contains(operation.assignment)
+                : each.equals(operation.assignedBy))
         .max(Comparator.comparing(each -> each.state().status().quorate()));
   }
 
   private void write(RunningOperation operation, AgentSetsAttribute write) {
     if (isAlive(operation)) {
       partitionOf(operation)
-          .ifPresent(
-              partition ->
-                  world.membership().write(partition, operation.operation().node(), write));
+          .ifPresent(partition ->
+              world.membership().write(partition, operation.operation().node(), write));
     }
   }
 

@@ -220,10 +220,9 @@ public final class SimulatedPair {
 
   private void endRestartsInPlace(Partition partition) {
     if (restartedInPlace(partition) != null) {
-      partition.updateState(
-          status ->
-              members.forEach(
-                  member -> status.node(member).attributes().remove(RestartsInPlace.ATTRIBUTE)));
+      partition.updateState(status ->
+          members.forEach(
+              member -> status.node(member).attributes().remove(RestartsInPlace.ATTRIBUTE)));
     }
   }
 
@@ -281,11 +280,10 @@ public final class SimulatedPair {
     boolean isDevice = operation.agent() != null && operation.agent().isFenceDevice();
     if (!isDevice && (task.isStartOrPromote() || task.isStopOrDemote())) {
       findObstacle(partition, task, operation.resource())
-          .ifPresent(
-              obstacle -> {
-                ignored.add(obstacle);
-                world.log().addNote(obstacle.caveat() + "; " + PairObstacle.HINT);
-              });
+          .ifPresent(obstacle -> {
+            ignored.add(obstacle);
+            world.log().addNote(obstacle.caveat() + "; " + PairObstacle.HINT);
+          });
     }
   }
 

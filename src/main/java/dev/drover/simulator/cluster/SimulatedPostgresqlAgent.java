@@ -190,10 +190,8 @@ public final class SimulatedPostgresqlAgent {
 
   private boolean isMarked(String primitive, String node) {
     return world.configuration().findNode(node).stream()
-        .anyMatch(
-            it ->
-                SettingSet.combine(it.attributes())
-                    .containsKey(IneligibilityAttribute.of(primitive)));
+        .anyMatch(it ->
+            SettingSet.combine(it.attributes()).containsKey(IneligibilityAttribute.of(primitive)));
   }
 
   void setMark(String primitive, String node, boolean isMarked) {

@@ -37,10 +37,9 @@ final class StartsDuringSplit {
               united.state().status().nodes().stream()
                   .filter(node -> otherMembers.contains(node.name()))
                   .toList();
-          united.updateState(
-              status ->
-                  MissedStarts.record(
-                      status, own.name(), history.resource(), operation.operation(), others));
+          united.updateState(status ->
+              MissedStarts.record(
+                  status, own.name(), history.resource(), operation.operation(), others));
         }
       }
     }

@@ -88,11 +88,10 @@ public final class StatedExaminations {
           world.faults().log().occurred(event);
           CheckConfig check = each.check().orElseThrow();
           findProblem(event, check)
-              .ifPresent(
-                  problem ->
-                      faults.add(
-                          new ExaminationFault(
-                              each.subject(), problem, check.affectsOnlyStatus(), "")));
+              .ifPresent(problem ->
+                  faults.add(
+                      new ExaminationFault(
+                          each.subject(), problem, check.affectsOnlyStatus(), "")));
         }
       }
       replace(node.name(), isMeant, faults);
@@ -120,14 +119,12 @@ public final class StatedExaminations {
 
   private static List<Examination> devicesOf(String node, Configuration configuration) {
     return FencingTargetOptions.allOf(configuration).stream()
-        .flatMap(
-            device ->
-                configuration.nodes().stream()
-                    .map(NodeConfig::name)
-                    .filter(target -> !target.equals(node) && device.mayFence(target))
-                    .map(
-                        target ->
-                            new ExaminationSubject(ExaminationKind.FENCING, device.id(), target)))
+        .flatMap(device ->
+            configuration.nodes().stream()
+                .map(NodeConfig::name)
+                .filter(target -> !target.equals(node) && device.mayFence(target))
+                .map(
+                    target -> new ExaminationSubject(ExaminationKind.FENCING, device.id(), target)))
         .map(Examination::of)
         .toList();
   }
@@ -136,13 +133,11 @@ public final class StatedExaminations {
       String node, Predicate<ExaminationSubject> isReplaced, List<ExaminationFault> found) {
     world
         .membership()
-        .updateStatus(
-            status -> {
-              List<ExaminationFault> faults =
-                  new ArrayList<>(ExaminationFault.of(status.node(node)));
-              faults.removeIf(fault -> isReplaced.test(fault.subject()));
-              faults.addAll(found);
-              status.node(node).set(NodeFlag.FAILED_EXAMINATIONS, faults.isEmpty() ? null : faults);
-            });
+        .updateStatus(status -> {
+          List<ExaminationFault> faults = new ArrayList<>(ExaminationFault.of(status.node(node)));
+          faults.removeIf(fault -> isReplaced.test(fault.subject()));
+          faults.addAll(found);
+          status.node(node).set(NodeFlag.FAILED_EXAMINATIONS, faults.isEmpty() ? null : faults);
+        });
   }
 }

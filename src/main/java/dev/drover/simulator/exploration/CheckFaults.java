@@ -42,16 +42,15 @@ final class CheckFaults {
     for (ResourceConfig resource : configuration.allResources().toList()) {
       CheckConfig.in(SettingSet.combine(resource.meta())).stream()
           .filter(CheckFaults::needsRisingValue)
-          .forEach(
-              check ->
-                  events.add(
-                      new CheckReturns(
-                          check.name(),
-                          resource.id(),
-                          null,
-                          false,
-                          FIRST_VALUE.toPlainString(),
-                          RISE_PER_MINUTE)));
+          .forEach(check ->
+              events.add(
+                  new CheckReturns(
+                      check.name(),
+                      resource.id(),
+                      null,
+                      false,
+                      FIRST_VALUE.toPlainString(),
+                      RISE_PER_MINUTE)));
     }
     Duration handover =
         SignerConfig.in(configuration).stream()
@@ -130,11 +129,10 @@ final class CheckFaults {
   static List<ActiveCheck> withSameSource(ActiveCheck one, List<ActiveCheck> active) {
     String attribute = one.check().attribute();
     return active.stream()
-        .filter(
-            each ->
-                attribute == null
-                    ? nameOf(each).equals(nameOf(one))
-                    : attribute.equals(each.check().attribute()))
+        .filter(each ->
+            attribute == null
+                ? nameOf(each).equals(nameOf(one))
+                : attribute.equals(each.check().attribute()))
         .toList();
   }
 

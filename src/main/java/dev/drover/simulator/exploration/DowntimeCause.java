@@ -196,14 +196,13 @@ final class DowntimeCause {
             .filter(next -> next.startTime().isAfter(failed.startTime()))
             .filter(next -> next.action().task() == failed.action().task() || isFencing(next))
             .findFirst()
-            .ifPresent(
-                next ->
-                    shares.add(
-                        new Share(
-                            downtimeBetween(failed.endTime(), next.startTime()),
-                            "the cluster waits before it repeats the failed %s of %s"
-                                .formatted(failed.action().task().text(), failed.service()),
-                            "set a short `x-drover-retry-after`, or for a stop a short `failure-timeout`")));
+            .ifPresent(next ->
+                shares.add(
+                    new Share(
+                        downtimeBetween(failed.endTime(), next.startTime()),
+                        "the cluster waits before it repeats the failed %s of %s"
+                            .formatted(failed.action().task().text(), failed.service()),
+                        "set a short `x-drover-retry-after`, or for a stop a short `failure-timeout`")));
       }
     }
   }

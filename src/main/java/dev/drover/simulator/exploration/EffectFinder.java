@@ -73,10 +73,8 @@ public final class EffectFinder {
             .toList();
     promoted =
         primitives.stream()
-            .filter(
-                primitive ->
-                    SimulatedMachines.rolesByMachine(before, primitive)
-                        .containsValue(Role.PROMOTED))
+            .filter(primitive ->
+                SimulatedMachines.rolesByMachine(before, primitive).containsValue(Role.PROMOTED))
             .collect(Collectors.toSet());
   }
 
@@ -218,10 +216,9 @@ public final class EffectFinder {
     return end.slowChecks().stream()
         .filter(check -> primitives.contains(check.service()) && nodes.contains(check.node()))
         .findFirst()
-        .map(
-            check ->
-                "%s stays far behind; only `max-behind` with a shared `attribute` notices that"
-                    .formatted(check.service()));
+        .map(check ->
+            "%s stays far behind; only `max-behind` with a shared `attribute` notices that"
+                .formatted(check.service()));
   }
 
   private Optional<String> findRedNode(List<String> nodes) {
@@ -244,10 +241,9 @@ public final class EffectFinder {
 
   private boolean changesCheckOrAttribute() {
     return steps.get(0).step().events().stream()
-        .anyMatch(
-            event ->
-                event instanceof ScenarioEvent.CheckReturns
-                    || event instanceof NodeEvent.AttributeChanged);
+        .anyMatch(event ->
+            event instanceof ScenarioEvent.CheckReturns
+                || event instanceof NodeEvent.AttributeChanged);
   }
 
   private boolean runsTwiceByMark() {
@@ -335,12 +331,10 @@ public final class EffectFinder {
   private boolean concernsService(Violation violation) {
     return violation.resources().isEmpty()
         || violation.resources().stream()
-            .anyMatch(
-                name ->
-                    Stream.concat(
-                            primitives.stream(),
-                            service.selfAndDescendants().map(ResourceConfig::id))
-                        .anyMatch(part -> ServiceNames.isInstanceOf(name, part)));
+            .anyMatch(name ->
+                Stream.concat(
+                        primitives.stream(), service.selfAndDescendants().map(ResourceConfig::id))
+                    .anyMatch(part -> ServiceNames.isInstanceOf(name, part)));
   }
 
   /** Returns the nodes of the last primitive; empty unless all primitives are available. */

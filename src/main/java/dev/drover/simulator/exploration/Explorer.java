@@ -221,9 +221,8 @@ public final class Explorer {
     ChainSource.allOf(configuration).stream()
         .map(source -> DurationFormat.format(source.blockInterval()))
         .distinct()
-        .forEach(
-            interval ->
-                assumptions.add("A chain makes a block every %s by default.".formatted(interval)));
+        .forEach(interval ->
+            assumptions.add("A chain makes a block every %s by default.".formatted(interval)));
     assumptions.addAll(start.assumptions());
     return List.copyOf(assumptions);
   }
@@ -235,9 +234,8 @@ public final class Explorer {
     }
     return witnesses
         .filter(names -> !names.isEmpty())
-        .map(
-            names ->
-                "Every node and witness (%s) has one vote.".formatted(String.join(", ", names)))
+        .map(names ->
+            "Every node and witness (%s) has one vote.".formatted(String.join(", ", names)))
         .orElse("Every node has one vote, and there is no witness.");
   }
 
@@ -254,9 +252,8 @@ public final class Explorer {
     }
     if (settled.views().stream()
         .flatMap(view -> view.assessment().nodes().stream())
-        .anyMatch(
-            node ->
-                node.kind() != NodeKind.MEMBER && !machines.answering().contains(node.name()))) {
+        .anyMatch(node ->
+            node.kind() != NodeKind.MEMBER && !machines.answering().contains(node.name()))) {
       gaps.add(
           "No fault was tried on remote nodes, guest nodes and containers that run no daemon.");
     }

@@ -164,12 +164,11 @@ public final class FaultCatalogue {
     }
     List<List<String>> sides = members.stream().map(List::of).toList();
     return members.stream()
-        .map(
-            node ->
-                Fault.of(
-                    Kind.NETWORK_LOSS,
-                    node + " loses its network",
-                    List.of(new ScenarioEvent.NetworkSplits(sides, List.of(node)))))
+        .map(node ->
+            Fault.of(
+                Kind.NETWORK_LOSS,
+                node + " loses its network",
+                List.of(new ScenarioEvent.NetworkSplits(sides, List.of(node)))))
         .toList();
   }
 
@@ -366,10 +365,8 @@ public final class FaultCatalogue {
             "fencing of " + point.action().target() + " fails",
             usable.stream().<ScenarioEvent>map(AgentEvent.FencingDeviceFails::new).toList()));
     if (usable.size() > 1) {
-      usable.forEach(
-          device ->
-              faults.add(
-                  Fault.of(Kind.FENCING_FAILURE, new AgentEvent.FencingDeviceFails(device))));
+      usable.forEach(device ->
+          faults.add(Fault.of(Kind.FENCING_FAILURE, new AgentEvent.FencingDeviceFails(device))));
     }
     return faults.stream()
         .map(fault -> fault.at(new Fault.Timing(fencing.started().startTime(), null)))

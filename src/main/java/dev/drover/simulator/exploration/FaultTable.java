@@ -117,9 +117,8 @@ public record FaultTable(List<String> services, List<Row> rows) {
               .flatMap(step -> step.performedActions().stream())
               .filter(PerformedAction::succeeded)
               .map(PerformedAction::action)
-              .filter(
-                  action ->
-                      action.kind() == ExecutorKind.FENCE && !FencingEffects.isUnfencing(action))
+              .filter(action ->
+                  action.kind() == ExecutorKind.FENCE && !FencingEffects.isUnfencing(action))
               .flatMap(action -> Stream.ofNullable(action.node()));
       return Stream.concat(losers, targets).distinct().sorted().toList();
     }
@@ -163,20 +162,18 @@ public record FaultTable(List<String> services, List<Row> rows) {
     Map<String, List<Entry>> byTitle =
         entries.stream()
             .collect(
-                Grouping.by(
-                    entry ->
-                        join(
-                            entry.faults,
-                            fault -> isExact ? fault.description() : fault.title(level))));
+                Grouping.by(entry ->
+                    join(
+                        entry.faults,
+                        fault -> isExact ? fault.description() : fault.title(level))));
     List<Row> rows = new ArrayList<>();
-    byTitle.forEach(
-        (title, similar) -> {
-          if (isExact || similar.stream().map(Entry::outcome).distinct().count() == 1) {
-            rows.addAll(mergeRows(title, similar));
-          } else {
-            rows.addAll(createRows(similar, level + 1));
-          }
-        });
+    byTitle.forEach((title, similar) -> {
+      if (isExact || similar.stream().map(Entry::outcome).distinct().count() == 1) {
+        rows.addAll(mergeRows(title, similar));
+      } else {
+        rows.addAll(createRows(similar, level + 1));
+      }
+    });
     return List.copyOf(rows);
   }
 
@@ -207,12 +204,9 @@ public record FaultTable(List<String> services, List<Row> rows) {
     Map<String, Outage> byService = new LinkedHashMap<>();
     similar.stream()
         .flatMap(entry -> entry.outages.stream())
-        .forEach(
-            outage ->
-                byService.merge(
-                    outage.service(),
-                    outage,
-                    (one, other) -> other.isLongerThan(one) ? other : one));
+        .forEach(outage ->
+            byService.merge(
+                outage.service(), outage, (one, other) -> other.isLongerThan(one) ? other : one));
     return List.copyOf(byService.values());
   }
 
@@ -255,11 +249,10 @@ public record FaultTable(List<String> services, List<Row> rows) {
 
   private static List<Effect> longer(List<Effect> one, List<Effect> other) {
     return IntStream.range(0, one.size())
-        .mapToObj(
-            i ->
-                other.get(i).downtime().compareTo(one.get(i).downtime()) > 0
-                    ? other.get(i)
-                    : one.get(i))
+        .mapToObj(i ->
+            other.get(i).downtime().compareTo(one.get(i).downtime()) > 0
+                ? other.get(i)
+                : one.get(i))
         .toList();
   }
 
@@ -299,11 +292,10 @@ public record FaultTable(List<String> services, List<Row> rows) {
 
   public static Stream<ResourceConfig> findServices(Configuration configuration) {
     return configuration.resources().stream()
-        .filter(
-            service ->
-                service.container() != null
-                    || service
-                        .selfAndDescendants()
-                        .anyMatch(part -> part.agent() != null && !part.agent().isFenceDevice()));
+        .filter(service ->
+            service.container() != null
+                || service
+                    .selfAndDescendants()
+                    .anyMatch(part -> part.agent() != null && !part.agent().isFenceDevice()));
   }
 }

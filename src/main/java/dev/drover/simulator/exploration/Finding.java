@@ -48,8 +48,7 @@ public record Finding(
   public boolean isReproducedBy(Scenario scenario, TransitionPlanner planner) {
     return ScenarioSimulator.run(planner, scenario).stream()
         .flatMap(step -> Violation.findAll(step, scenario.permanentExpectations()).stream())
-        .anyMatch(
-            found ->
-                violations.stream().anyMatch(violation -> violation.key().equals(found.key())));
+        .anyMatch(found ->
+            violations.stream().anyMatch(violation -> violation.key().equals(found.key())));
   }
 }

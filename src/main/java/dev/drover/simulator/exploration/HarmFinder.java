@@ -81,16 +81,13 @@ final class HarmFinder {
   private static boolean hitsWholeNode(Fault fault, String node) {
     boolean isSlow = fault.kind() == Fault.Kind.SLOW_PROGRESS;
     return fault.events().stream()
-        .anyMatch(
-            event ->
-                (event instanceof ScenarioEvent.NetworkSplits split
-                        && split.withoutReach().contains(node))
-                    || (isSlow
-                        && event instanceof ChainEvent.NodeLags lags
-                        && lags.node().equals(node))
-                    || (isSlow
-                        && event instanceof ScenarioEvent.CheckReturns result
-                        && node.equals(result.node())));
+        .anyMatch(event ->
+            (event instanceof ScenarioEvent.NetworkSplits split
+                    && split.withoutReach().contains(node))
+                || (isSlow && event instanceof ChainEvent.NodeLags lags && lags.node().equals(node))
+                || (isSlow
+                    && event instanceof ScenarioEvent.CheckReturns result
+                    && node.equals(result.node())));
   }
 
   /** Whether a node is a guest whose machine a fault has hit. */

@@ -59,19 +59,18 @@ final class ImpairedServices {
         "it keeps running, but needs %s, whose death %s"
             .formatted(death.primitive(), death.isIgnored() ? "is ignored" : "no monitor notices");
     return effects.stream()
-        .map(
-            effect ->
-                effect.kind() == Effect.Kind.UNAFFECTED
-                        && reached.contains(effect.service())
-                        && (dead.nodes().isEmpty() || effect.nodes().contains(death.node()))
-                    ? new Effect(
-                        effect.service(),
-                        Effect.Kind.IMPAIRED,
-                        effect.nodes(),
-                        Duration.ZERO,
-                        reason,
-                        null)
-                    : effect)
+        .map(effect ->
+            effect.kind() == Effect.Kind.UNAFFECTED
+                    && reached.contains(effect.service())
+                    && (dead.nodes().isEmpty() || effect.nodes().contains(death.node()))
+                ? new Effect(
+                    effect.service(),
+                    Effect.Kind.IMPAIRED,
+                    effect.nodes(),
+                    Duration.ZERO,
+                    reason,
+                    null)
+                : effect)
         .toList();
   }
 }

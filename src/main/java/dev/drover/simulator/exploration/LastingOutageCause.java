@@ -86,10 +86,8 @@ final class LastingOutageCause {
           "repair the service, or what its check needs");
     }
     if (events()
-        .anyMatch(
-            event ->
-                event instanceof ScenarioEvent.NetworkSplits split
-                    && split.partitions().size() > 2)) {
+        .anyMatch(event ->
+            event instanceof ScenarioEvent.NetworkSplits split && split.partitions().size() > 2)) {
       return uncounted(
           "no voter reaches another one, so none has a majority",
           "repair the network; a second link between the machines makes this rarer");
@@ -219,10 +217,9 @@ final class LastingOutageCause {
     List<String> primitives = ServiceNames.primitivesOf(configuration, service.id()).toList();
     boolean hasFailed =
         FailedOperation.of(view.state().status()).stream()
-            .anyMatch(
-                failed ->
-                    primitives.stream()
-                        .anyMatch(each -> ServiceNames.isInstanceOf(failed.resource(), each)));
+            .anyMatch(failed ->
+                primitives.stream()
+                    .anyMatch(each -> ServiceNames.isInstanceOf(failed.resource(), each)));
     return hasFailed
         ? "set `x-drover-retry-after` or `failure-timeout`, with an `on-fail` that restarts it, so that it is tried again"
         : "give it another node: add one, or relax what the cause names";

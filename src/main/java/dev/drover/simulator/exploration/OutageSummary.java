@@ -76,30 +76,25 @@ public record OutageSummary(FaultTable table, @Nullable Duration limit) {
         .flatMap(row -> row.outages().stream().map(outage -> new Case(row.title(), outage)))
         .filter(each -> condition.test(each.outage))
         .collect(Grouping.by(Case::outage))
-        .forEach(
-            (outage, cases) ->
-                ofServices.add(
-                    new Group(
-                        List.of(outage.service()),
-                        cases.stream().map(Case::fault).toList(),
-                        outage)));
+        .forEach((outage, cases) ->
+            ofServices.add(
+                new Group(
+                    List.of(outage.service()), cases.stream().map(Case::fault).toList(), outage)));
     return ofServices.stream()
         .collect(
-            Grouping.by(
-                (Group each) ->
-                    new Shared(
-                        each.faults,
-                        each.outage.downtime(),
-                        each.outage.cause(),
-                        each.outage.remedy())))
+            Grouping.by((Group each) ->
+                new Shared(
+                    each.faults,
+                    each.outage.downtime(),
+                    each.outage.cause(),
+                    each.outage.remedy())))
         .values()
         .stream()
-        .map(
-            same ->
-                new Group(
-                    same.stream().map(each -> each.outage.service()).toList(),
-                    same.get(0).faults,
-                    same.get(0).outage))
+        .map(same ->
+            new Group(
+                same.stream().map(each -> each.outage.service()).toList(),
+                same.get(0).faults,
+                same.get(0).outage))
         .toList();
   }
 
@@ -131,11 +126,10 @@ public record OutageSummary(FaultTable table, @Nullable Duration limit) {
   public Optional<String> verdict() {
     return Optional.ofNullable(limit)
         .map(Outage::format)
-        .map(
-            time ->
-                exceedsLimit()
-                    ? "FAILED: the downtime exceeds %s after %d of the faults"
-                        .formatted(time, countFaults(this::exceedsLimit))
-                    : "No avoidable outage is longer than " + time);
+        .map(time ->
+            exceedsLimit()
+                ? "FAILED: the downtime exceeds %s after %d of the faults"
+                    .formatted(time, countFaults(this::exceedsLimit))
+                : "No avoidable outage is longer than " + time);
   }
 }

@@ -168,15 +168,12 @@ final class SequenceRunner {
                 .nextMonitorChange(last.endTime().plus(left))
                 .or(simulator::lastResetTime)
                 .map(time -> Duration.between(last.endTime(), time))
-                .or(
-                    () ->
-                        findPlanChange(
-                            last, left, checks.stream().anyMatch(ActiveCheck::isRising)));
-    return wait.map(
-        time ->
-            Fault.of(
-                Fault.Kind.WAIT,
-                new ScenarioEvent.TimePasses(Duration.ofSeconds(time.toSeconds() + 1))));
+                .or(() ->
+                    findPlanChange(last, left, checks.stream().anyMatch(ActiveCheck::isRising)));
+    return wait.map(time ->
+        Fault.of(
+            Fault.Kind.WAIT,
+            new ScenarioEvent.TimePasses(Duration.ofSeconds(time.toSeconds() + 1))));
   }
 
   /**
@@ -215,15 +212,12 @@ final class SequenceRunner {
 
   private boolean plansDiffer(StepReport step, Duration later, boolean ignoresExpiry) {
     return step.views().stream()
-        .anyMatch(
-            view ->
-                !actions(view.decision(), ignoresExpiry)
-                    .equals(
-                        actions(
-                            presentPlanner
-                                .plan(view.state(), step.endTime().plus(later))
-                                .decision(),
-                            ignoresExpiry)));
+        .anyMatch(view ->
+            !actions(view.decision(), ignoresExpiry)
+                .equals(
+                    actions(
+                        presentPlanner.plan(view.state(), step.endTime().plus(later)).decision(),
+                        ignoresExpiry)));
   }
 
   private static List<String> actions(Decision decision, boolean ignoresExpiry) {

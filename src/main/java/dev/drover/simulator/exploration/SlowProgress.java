@@ -66,10 +66,8 @@ final class SlowProgress {
         BigDecimal.valueOf(
             slow.check().maxBehind().orElse(USUAL_BLOCKS) + CheckFaults.RISE_PER_MINUTE);
     Set<ScenarioEvent> events = new LinkedHashSet<>();
-    sameSource.forEach(
-        each ->
-            events.add(
-                CheckFaults.returns(each, null, value.add(lead), CheckFaults.RISE_PER_MINUTE)));
+    sameSource.forEach(each ->
+        events.add(CheckFaults.returns(each, null, value.add(lead), CheckFaults.RISE_PER_MINUTE)));
     events.add(CheckFaults.returns(slow, slow.node(), value, rise));
     events.add(new ScenarioEvent.TimePasses(Duration.ofMinutes(1)));
     return List.copyOf(events);

@@ -64,10 +64,8 @@ public record StartingPoint(
             .collect(Grouping.by(ResourceAssessment::baseName))
             .entrySet()
             .stream()
-            .filter(
-                instances ->
-                    instances.getValue().stream()
-                        .allMatch(instance -> instance.activeOn().isEmpty()))
+            .filter(instances ->
+                instances.getValue().stream().allMatch(instance -> instance.activeOn().isEmpty()))
             .map(Map.Entry::getKey)
             .filter(primitive -> state.configuration().findResource(primitive).isPresent())
             .toList();

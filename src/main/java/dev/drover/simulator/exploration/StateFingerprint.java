@@ -56,14 +56,13 @@ final class StateFingerprint {
     long now = step.endTime().getEpochSecond();
     return hash(
         TIME.matcher(text)
-            .replaceAll(
-                time -> {
-                  long seconds = Long.parseLong(time.group(1));
-                  return seconds < step.startTime().minus(Duration.ofDays(1)).getEpochSecond()
-                          || seconds > now
-                      ? time.group()
-                      : (now - seconds) / 60 + "min";
-                }));
+            .replaceAll(time -> {
+              long seconds = Long.parseLong(time.group(1));
+              return seconds < step.startTime().minus(Duration.ofDays(1)).getEpochSecond()
+                      || seconds > now
+                  ? time.group()
+                  : (now - seconds) / 60 + "min";
+            }));
   }
 
   private static void append(StringBuilder text, NodeState node) {

@@ -80,11 +80,9 @@ final class StepObserver implements ActionObserver {
     if (snapshot == null || point == null || point.occurrence() > MAX_OCCURRENCES) {
       return Optional.empty();
     }
-    return Optional.of(
-        () ->
-            moments.computeIfAbsent(
-                observed.halfway(),
-                time -> new Moment(new Fault.Timing(time, point), snapshot.get())));
+    return Optional.of(() ->
+        moments.computeIfAbsent(
+            observed.halfway(), time -> new Moment(new Fault.Timing(time, point), snapshot.get())));
   }
 
   private Optional<ActionPattern> pattern(StartedAction started) {

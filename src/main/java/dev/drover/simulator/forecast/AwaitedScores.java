@@ -46,10 +46,9 @@ final class AwaitedScores {
   List<ScenarioEvent> assumeFirstScores() {
     return instances.stream()
         .filter(each -> isNew(each) && !hasScore(each))
-        .<ScenarioEvent>map(
-            each ->
-                new ScenarioEvent.NodeEvent.AttributeChanged(
-                    each.node(), each.attribute(), ASSUMED_SCORE))
+        .<ScenarioEvent>map(each ->
+            new ScenarioEvent.NodeEvent.AttributeChanged(
+                each.node(), each.attribute(), ASSUMED_SCORE))
         .toList();
   }
 

@@ -69,9 +69,8 @@ public record ChangeForecast(
     stopped.retainAll(complete.roles().keySet());
     complete.finalView().stream()
         .flatMap(view -> view.assessment().primitives())
-        .filter(
-            each ->
-                each.removed() || each.targetRole() == Role.STOPPED || !each.activeOn().isEmpty())
+        .filter(each ->
+            each.removed() || each.targetRole() == Role.STOPPED || !each.activeOn().isEmpty())
         .forEach(each -> stopped.remove(each.baseName()));
     return stopped.stream()
         .limit(MAX_EXPLANATIONS)

@@ -19,14 +19,13 @@ record FailingChecks(ReportedClusterStatus status) {
         .map(ResourceConfig::id)
         .filter(part -> hasFailedLast(part, node) || hasNeverPassed(part, node))
         .findFirst()
-        .map(
-            part ->
-                ClusterProblem.warning(
-                    ProblemId.RESOURCE_UNHEALTHY,
-                    part,
-                    "it would move to %s, where the checks of %s have failed and have not passed since"
-                        .formatted(node, part),
-                    RemedyKind.REPAIR_FAILED_CHECK.of(part)));
+        .map(part ->
+            ClusterProblem.warning(
+                ProblemId.RESOURCE_UNHEALTHY,
+                part,
+                "it would move to %s, where the checks of %s have failed and have not passed since"
+                    .formatted(node, part),
+                RemedyKind.REPAIR_FAILED_CHECK.of(part)));
   }
 
   /** A later pass on any node shows that the cause may be gone. */

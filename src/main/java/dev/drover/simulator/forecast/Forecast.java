@@ -184,11 +184,8 @@ public final class Forecast {
     Map<String, Map<String, Role>> roles = new TreeMap<>();
     finalView().stream()
         .flatMap(view -> view.assessment().primitives())
-        .forEach(
-            each ->
-                roles
-                    .computeIfAbsent(each.baseName(), name -> new TreeMap<>())
-                    .putAll(each.roles()));
+        .forEach(each ->
+            roles.computeIfAbsent(each.baseName(), name -> new TreeMap<>()).putAll(each.roles()));
     return roles;
   }
 
@@ -231,11 +228,10 @@ public final class Forecast {
   /** Returns what an examination has found against a start or promotion of a service on a node. */
   public Optional<ClusterProblem> findFailedExamination(String node, ResourceConfig service) {
     return failedExaminationsOn(node)
-        .filter(
-            each ->
-                service
-                    .selfAndDescendants()
-                    .anyMatch(part -> part.id().equals(each.subject().resource())))
+        .filter(each ->
+            service
+                .selfAndDescendants()
+                .anyMatch(part -> part.id().equals(each.subject().resource())))
         .findFirst()
         .map(JudgedFault::toProblem);
   }
@@ -244,10 +240,8 @@ public final class Forecast {
   public Stream<JudgedFault> failedExaminationsOn(String node) {
     return finalView().stream()
         .flatMap(view -> view.assessment().examinations().obstaclesOn(node))
-        .filter(
-            each ->
-                each.subject().kind().concernsService()
-                    && activates(each.subject().resource(), node));
+        .filter(each ->
+            each.subject().kind().concernsService() && activates(each.subject().resource(), node));
   }
 
   /** Returns the obstacles to a switchover whose instances leave their role to another node. */

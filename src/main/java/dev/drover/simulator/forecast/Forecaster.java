@@ -268,11 +268,10 @@ public final class Forecaster {
     ScenarioSimulator simulator = new ScenarioSimulator(planner, start);
     simulator.overrideVotes(votes);
     simulator.decideOnlyAtAwaitedBlocks();
-    simulator.observeActions(
-        (action, duration) -> {
-          check.run();
-          return Optional.empty();
-        });
+    simulator.observeActions((action, duration) -> {
+      check.run();
+      return Optional.empty();
+    });
     return simulator;
   }
 

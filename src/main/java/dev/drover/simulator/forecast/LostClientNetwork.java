@@ -18,12 +18,11 @@ public final class LostClientNetwork {
         .findNode(node)
         .flatMap(ClientNetworkReport::of)
         .map(ClientNetworkReport::loss)
-        .map(
-            loss ->
-                ClusterProblem.warning(
-                    ProblemId.CLIENT_NETWORK_LOST,
-                    node,
-                    "%s has lost the clients' network (%s)".formatted(node, loss.evidence()),
-                    RemedyKind.REPAIR_NETWORK.of(node)));
+        .map(loss ->
+            ClusterProblem.warning(
+                ProblemId.CLIENT_NETWORK_LOST,
+                node,
+                "%s has lost the clients' network (%s)".formatted(node, loss.evidence()),
+                RemedyKind.REPAIR_NETWORK.of(node)));
   }
 }

@@ -51,11 +51,10 @@ public final class OutageFinder {
       ResourceConfig service, Forecast forecast) {
     return forecast
         .ignoredSwitchoverObstacles()
-        .filter(
-            each ->
-                service
-                    .selfAndDescendants()
-                    .anyMatch(part -> part.id().equals(each.subject().resource())))
+        .filter(each ->
+            service
+                .selfAndDescendants()
+                .anyMatch(part -> part.id().equals(each.subject().resource())))
         .findFirst()
         .map(obstacle -> new Outage(service.id(), obstacle.describe(), true, true));
   }
@@ -91,12 +90,11 @@ public final class OutageFinder {
     List<Optional<String>> obstacles =
         nodes.stream()
             .filter(node -> !result.hasRemoved(node.node()))
-            .map(
-                node ->
-                    Optional.ofNullable(
-                        stopped.lacksPromotion() && node.obstacle() == null
-                            ? node.promotionObstacle()
-                            : node.obstacle()))
+            .map(node ->
+                Optional.ofNullable(
+                    stopped.lacksPromotion() && node.obstacle() == null
+                        ? node.promotionObstacle()
+                        : node.obstacle()))
             .toList();
     if (obstacles.size() == nodes.size() || obstacles.contains(Optional.<String>empty())) {
       return Optional.empty();

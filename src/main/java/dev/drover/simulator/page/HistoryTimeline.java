@@ -65,16 +65,15 @@ public final class HistoryTimeline {
     List<Occurrence> planned =
         entry.decision().transition().actions().stream()
             .filter(action -> action.isExecuted() && action.kind() != Action.ExecutorKind.PSEUDO)
-            .map(
-                action ->
-                    OccurrenceFactory.ofAction(
-                        periods.size(),
-                        time,
-                        time,
-                        action,
-                        action.resource() == null ? null : names.agentName(action.resource()),
-                        null,
-                        null))
+            .map(action ->
+                OccurrenceFactory.ofAction(
+                    periods.size(),
+                    time,
+                    time,
+                    action,
+                    action.resource() == null ? null : names.agentName(action.resource()),
+                    null,
+                    null))
             .sorted(Comparator.comparing(occurrence -> occurrence.kind() != OccurrenceKind.FENCING))
             .toList();
     recorder.startPeriod(time);
@@ -151,21 +150,19 @@ public final class HistoryTimeline {
         AssessmentReport.date(Instant.EPOCH),
         periods,
         rows.stream()
-            .map(
-                row ->
-                    new NodeRow(
-                        row.name(),
-                        row.states(),
-                        row.services().stream()
-                            .filter(service -> shown.contains(service.name()))
-                            .toList()))
-            .filter(
-                row ->
-                    !row.services().isEmpty()
-                        || row.states().stream().map(Timeline.Span::state).distinct().count() > 1
-                        || (!row.name().isEmpty()
-                            && description.isEmpty()
-                            && isWanted.test(row.name())))
+            .map(row ->
+                new NodeRow(
+                    row.name(),
+                    row.states(),
+                    row.services().stream()
+                        .filter(service -> shown.contains(service.name()))
+                        .toList()))
+            .filter(row ->
+                !row.services().isEmpty()
+                    || row.states().stream().map(Timeline.Span::state).distinct().count() > 1
+                    || (!row.name().isEmpty()
+                        && description.isEmpty()
+                        && isWanted.test(row.name())))
             .toList(),
         occurrences.stream()
             .filter(each -> each.resource() == null || shown.contains(each.resource()))

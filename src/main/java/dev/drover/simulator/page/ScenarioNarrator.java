@@ -69,10 +69,9 @@ public final class ScenarioNarrator {
     String reason = OccurrenceFactory.findReason(action, inPlainWords(round.decision()));
     boolean isSplit =
         step.rounds().stream()
-                .anyMatch(
-                    other ->
-                        other.time().equals(round.time())
-                            && Collections.disjoint(other.members(), round.members()))
+                .anyMatch(other ->
+                    other.time().equals(round.time())
+                        && Collections.disjoint(other.members(), round.members()))
             || (step.views().size() > 1
                 && step.views().stream().anyMatch(view -> view.members().equals(round.members())));
     return reason != null && isSplit ? describeView(round.members()) + ", " + reason : reason;
@@ -112,12 +111,10 @@ public final class ScenarioNarrator {
       StoppedResource stopped, PartitionView view, StepReport step) {
     RecordedResourceNames names = new RecordedResourceNames(view.assessment());
     return view.assessment().primitivesNamed(stopped.resource()).stream()
-        .flatMap(
-            primitive ->
-                SimulatedMachines.rolesByMachine(
-                    step.servicesAfter(), names.agentName(primitive.id()))
-                    .entrySet()
-                    .stream())
+        .flatMap(primitive ->
+            SimulatedMachines.rolesByMachine(step.servicesAfter(), names.agentName(primitive.id()))
+                .entrySet()
+                .stream())
         .filter(place -> !stopped.lacksPromotion() || place.getValue() == Role.PROMOTED)
         .map(Map.Entry::getKey)
         .filter(machine -> !view.members().contains(machine));

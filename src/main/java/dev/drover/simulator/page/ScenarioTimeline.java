@@ -90,12 +90,11 @@ final class ScenarioTimeline {
 
   private static Map<String, Map<String, String>> inWords(Map<String, Map<String, Role>> running) {
     Map<String, Map<String, String>> words = new LinkedHashMap<>();
-    running.forEach(
-        (node, roles) -> {
-          Map<String, String> labels = new LinkedHashMap<>();
-          roles.forEach((service, role) -> labels.put(service, role.label()));
-          words.put(node, labels);
-        });
+    running.forEach((node, roles) -> {
+      Map<String, String> labels = new LinkedHashMap<>();
+      roles.forEach((service, role) -> labels.put(service, role.label()));
+      words.put(node, labels);
+    });
     return words;
   }
 
@@ -155,12 +154,11 @@ final class ScenarioTimeline {
       Instant time, List<String> partition, Set<String> members, ClusterAssessment assessment) {
     List<NodeStateChange> states = new ArrayList<>();
     AssessmentReport.nodeStates(assessment)
-        .forEach(
-            (node, state) -> {
-              if (partition.contains(node) || !members.contains(node)) {
-                states.add(new NodeStateChange(time, node, state));
-              }
-            });
+        .forEach((node, state) -> {
+          if (partition.contains(node) || !members.contains(node)) {
+            states.add(new NodeStateChange(time, node, state));
+          }
+        });
     return states;
   }
 

@@ -30,10 +30,9 @@ record Startup(Duration end, String summary) {
     boolean isUneventful =
         first.holds()
             && first.appliedEvents().stream()
-                .allMatch(
-                    applied ->
-                        applied.event() instanceof TimePasses
-                            || applied.time().equals(first.startTime()))
+                .allMatch(applied ->
+                    applied.event() instanceof TimePasses
+                        || applied.time().equals(first.startTime()))
             && first.performedActions().stream()
                 .allMatch(each -> each.succeeded() && !OccurrenceFactory.isFencing(each.action()));
     if (steps.size() == 1 || scenario.beginsWithHistory() || !isUneventful) {
@@ -42,22 +41,20 @@ record Startup(Duration end, String summary) {
     return first.stateChanges().stream()
         .filter(change -> !change.runningServices().values().stream().allMatch(Map::isEmpty))
         .reduce((earlier, later) -> later)
-        .map(
-            last ->
-                new Startup(
-                    Duration.between(scenario.startTime(), last.time()),
-                    "start-up: " + summarize(first, Downtime.findServices(steps))));
+        .map(last ->
+            new Startup(
+                Duration.between(scenario.startTime(), last.time()),
+                "start-up: " + summarize(first, Downtime.findServices(steps))));
   }
 
   private static String summarize(StepReport step, List<String> services) {
     Map<String, List<String>> byNode = new TreeMap<>(NaturalOrder.NAMES);
     for (String service : services) {
       SimulatedMachines.rolesByMachine(step.servicesAfter(), service)
-          .forEach(
-              (node, role) ->
-                  byNode
-                      .computeIfAbsent(node, name -> new ArrayList<>())
-                      .add(service + (role == Role.PROMOTED ? " (promoted)" : "")));
+          .forEach((node, role) ->
+              byNode
+                  .computeIfAbsent(node, name -> new ArrayList<>())
+                  .add(service + (role == Role.PROMOTED ? " (promoted)" : "")));
     }
     int count = byNode.values().stream().mapToInt(List::size).sum();
     if (count == 0 || count > MAX_NAMED) {

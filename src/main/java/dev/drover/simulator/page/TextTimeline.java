@@ -71,9 +71,8 @@ public final class TextTimeline {
     for (StepReport.DecisionRound round : step.rounds()) {
       round.performedActions().stream()
           .filter(this::isShown)
-          .forEach(
-              performed ->
-                  rows.add(toRow(performed, narrator.findReason(step, round, performed.action()))));
+          .forEach(performed ->
+              rows.add(toRow(performed, narrator.findReason(step, round, performed.action()))));
     }
     for (WaitPeriod wait : WaitPeriod.allIn(step)) {
       rows.add(

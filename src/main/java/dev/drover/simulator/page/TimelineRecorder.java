@@ -87,13 +87,12 @@ final class TimelineRecorder {
    * @param cause what changed it; null at the start
    */
   void setServices(long time, Map<String, Map<String, String>> running, @Nullable String cause) {
-    running.forEach(
-        (node, roles) -> {
-          nodes.computeIfAbsent(node, name -> createTrack());
-          Map<String, Track> tracks = services.computeIfAbsent(node, name -> new LinkedHashMap<>());
-          roles.keySet().forEach(service -> tracks.computeIfAbsent(service, n -> createTrack()));
-          tracks.forEach((service, track) -> set(track, time, roles.get(service), cause));
-        });
+    running.forEach((node, roles) -> {
+      nodes.computeIfAbsent(node, name -> createTrack());
+      Map<String, Track> tracks = services.computeIfAbsent(node, name -> new LinkedHashMap<>());
+      roles.keySet().forEach(service -> tracks.computeIfAbsent(service, n -> createTrack()));
+      tracks.forEach((service, track) -> set(track, time, roles.get(service), cause));
+    });
   }
 
   private void set(Track track, long time, @Nullable String state, @Nullable String cause) {
@@ -130,10 +129,8 @@ final class TimelineRecorder {
     services.put("", neverRan);
     endPeriod();
     List<NodeRow> rows = new ArrayList<>();
-    nodes.forEach(
-        (name, track) ->
-            rows.add(
-                new NodeRow(name, track.spans, toRows(services.getOrDefault(name, Map.of())))));
+    nodes.forEach((name, track) ->
+        rows.add(new NodeRow(name, track.spans, toRows(services.getOrDefault(name, Map.of())))));
     if (!neverRan.isEmpty()) {
       rows.add(new NodeRow("", List.of(), toRows(neverRan)));
     }
@@ -142,19 +139,17 @@ final class TimelineRecorder {
 
   private List<ServiceRow> toRows(Map<String, Track> tracks) {
     List<ServiceRow> rows = new ArrayList<>();
-    configured.forEach(
-        (name, service) -> {
-          Track track = tracks.get(name);
-          if (track != null) {
-            rows.add(new ServiceRow(name, service.group, service.isFencingDevice, track.spans));
-          }
-        });
-    tracks.forEach(
-        (name, track) -> {
-          if (!configured.containsKey(name)) {
-            rows.add(new ServiceRow(name, name, false, track.spans));
-          }
-        });
+    configured.forEach((name, service) -> {
+      Track track = tracks.get(name);
+      if (track != null) {
+        rows.add(new ServiceRow(name, service.group, service.isFencingDevice, track.spans));
+      }
+    });
+    tracks.forEach((name, track) -> {
+      if (!configured.containsKey(name)) {
+        rows.add(new ServiceRow(name, name, false, track.spans));
+      }
+    });
     return rows;
   }
 }

@@ -40,10 +40,9 @@ record WaitPeriod(HandoverWait handover, Instant awaited, Instant from, Instant 
     return step.rounds().stream()
         .filter(round -> round.time().isAfter(first.time()))
         .filter(round -> !Collections.disjoint(round.members(), first.members()))
-        .filter(
-            round ->
-                HandoverPreview.waitsOf(round.decision()).stream()
-                    .noneMatch(other -> isSame(wait, other)))
+        .filter(round ->
+            HandoverPreview.waitsOf(round.decision()).stream()
+                .noneMatch(other -> isSame(wait, other)))
         .map(StepReport.DecisionRound::time)
         .findFirst()
         .orElse(step.endTime());

@@ -105,21 +105,19 @@ public final class TransitionPreview {
     String agentName = recorder.names().agentName(resource);
     Optional<InjectedResult> failure =
         failures.stream()
-            .filter(
-                f ->
-                    f.matches(resource, action.task(), action.intervalMs(), node)
-                        || f.matches(agentName, action.task(), action.intervalMs(), node))
+            .filter(f ->
+                f.matches(resource, action.task(), action.intervalMs(), node)
+                    || f.matches(agentName, action.task(), action.intervalMs(), node))
             .findFirst();
-    failure.ifPresent(
-        f ->
-            FailureCounter.count(
-                status.node(node),
-                f.resource(),
-                action.task(),
-                action.intervalMs(),
-                f.exitCode(),
-                decision.executionPolicy().fatalTasks().contains(action.task()),
-                now));
+    failure.ifPresent(f ->
+        FailureCounter.count(
+            status.node(node),
+            f.resource(),
+            action.task(),
+            action.intervalMs(),
+            f.exitCode(),
+            decision.executionPolicy().fatalTasks().contains(action.task()),
+            now));
     int exitCode = failure.map(InjectedResult::exitCode).orElse(recorder.expectedRc(action));
     recorder.record(status, action, OperationResult.exited(exitCode), now);
     if (action.task() == Task.START && failure.isEmpty() && sessions.contains(resource)) {

@@ -229,11 +229,10 @@ final class ExpectationReader {
           mapReader.requiredNode("within"), "a time that is not shorter than `at-least`");
     }
     return actionReader.read(mapReader.texts("happens")).stream()
-        .<Expectation>map(
-            action ->
-                isTimed
-                    ? new Expectation.ActionDoneInTime(action, after, atLeast, within)
-                    : new Expectation.ActionDone(action))
+        .<Expectation>map(action ->
+            isTimed
+                ? new Expectation.ActionDoneInTime(action, after, atLeast, within)
+                : new Expectation.ActionDone(action))
         .toList();
   }
 
@@ -244,11 +243,10 @@ final class ExpectationReader {
       mapReader.addMissing("within");
     }
     return actionReader.read(mapReader.texts("never")).stream()
-        .<Expectation>map(
-            action ->
-                within == null
-                    ? new Expectation.ActionNotDone(action)
-                    : new Expectation.ActionNotDoneWithin(action, after, within))
+        .<Expectation>map(action ->
+            within == null
+                ? new Expectation.ActionNotDone(action)
+                : new Expectation.ActionNotDoneWithin(action, after, within))
         .toList();
   }
 
@@ -285,10 +283,9 @@ final class ExpectationReader {
       names.checkResourceOrNode(subject, mapReader.valuePosition("for"));
     }
     return mapReader.texts(type).stream()
-        .<Expectation>map(
-            check ->
-                new Expectation.FindingReported(
-                    check.value(), subject, type.equals("finding"), isLimited))
+        .<Expectation>map(check ->
+            new Expectation.FindingReported(
+                check.value(), subject, type.equals("finding"), isLimited))
         .toList();
   }
 

@@ -95,15 +95,14 @@ public final class FeatureReader {
         .parse(text, false).stream()
             .flatMap(
                 each -> each.getGherkinDocument().flatMap(GherkinDocument::getFeature).stream())
-            .forEach(
-                feature ->
-                    new FeatureOmissionCheck(
-                            feature,
-                            file.toString(),
-                            text.lines().toList(),
-                            omissions::add,
-                            omissions::add)
-                        .run());
+            .forEach(feature ->
+                new FeatureOmissionCheck(
+                        feature,
+                        file.toString(),
+                        text.lines().toList(),
+                        omissions::add,
+                        omissions::add)
+                    .run());
     return omissions;
   }
 
@@ -123,13 +122,11 @@ public final class FeatureReader {
     parsed.stream()
         .flatMap(each -> each.getGherkinDocument().stream())
         .flatMap(document -> document.getFeature().stream())
-        .forEach(
-            feature -> {
-              findLocations(feature);
-              new FeatureOmissionCheck(
-                      feature, file.toString(), lines, problems::add, warnings::add)
-                  .run();
-            });
+        .forEach(feature -> {
+          findLocations(feature);
+          new FeatureOmissionCheck(feature, file.toString(), lines, problems::add, warnings::add)
+              .run();
+        });
     List<Scenario> scenarios = new ArrayList<>();
     Map<String, Integer> names = new HashMap<>();
     for (Pickle pickle : parsed.stream().flatMap(each -> each.getPickle().stream()).toList()) {

@@ -66,10 +66,9 @@ public final class FeatureSentences {
     public boolean takesText() {
       return meaning instanceof YamlNode.Mapping map
           && map.entries().values().stream()
-              .anyMatch(
-                  entry ->
-                      entry.value() instanceof YamlNode.Scalar text
-                          && text.value().equals(SentenceFiller.ATTACHED_TEXT));
+              .anyMatch(entry ->
+                  entry.value() instanceof YamlNode.Scalar text
+                      && text.value().equals(SentenceFiller.ATTACHED_TEXT));
     }
 
     /** Returns the example with its keyword, as {@code drover test --steps} shows it. */

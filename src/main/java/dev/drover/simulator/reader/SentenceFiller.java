@@ -36,9 +36,8 @@ final class SentenceFiller {
     if (meaning instanceof YamlNode.Mapping map) {
       Map<String, YamlNode.Entry> entries = new LinkedHashMap<>();
       map.entries()
-          .forEach(
-              (key, entry) ->
-                  entries.put(fill(key), new YamlNode.Entry(positionOf(key), fill(entry.value()))));
+          .forEach((key, entry) ->
+              entries.put(fill(key), new YamlNode.Entry(positionOf(key), fill(entry.value()))));
       return new YamlNode.Mapping(entries, position);
     }
     if (meaning instanceof YamlNode.Sequence list) {

@@ -131,11 +131,10 @@ public sealed interface ConfigurationChange extends ScenarioEvent {
 
   private static String describeValues(Map<String, String> values) {
     return values.entrySet().stream()
-        .map(
-            each ->
-                each.getValue().isEmpty()
-                    ? "no " + each.getKey()
-                    : each.getKey() + "=" + each.getValue())
+        .map(each ->
+            each.getValue().isEmpty()
+                ? "no " + each.getKey()
+                : each.getKey() + "=" + each.getValue())
         .collect(Collectors.joining(", "));
   }
 
@@ -167,11 +166,10 @@ public sealed interface ConfigurationChange extends ScenarioEvent {
         .filter(each -> !each.id().equals(id))
         .map(
             each -> each.with(each.meta(), each.utilization(), withoutResource(each.members(), id)))
-        .filter(
-            each ->
-                each.kind() == ResourceKind.PRIMITIVE
-                    || each.container() != null
-                    || !each.members().isEmpty())
+        .filter(each ->
+            each.kind() == ResourceKind.PRIMITIVE
+                || each.container() != null
+                || !each.members().isEmpty())
         .toList();
   }
 }

@@ -163,11 +163,9 @@ final class AbsentActionWarnings {
       StepReport step, ActionType type, String target, PassedExpectation passed) {
     return step.step().expectations().stream()
         .flatMap(AbsentActionWarnings::requiredActions)
-        .anyMatch(
-            each ->
-                each.type() == type
-                    && !Collections.disjoint(
-                        passed.services(each.target()), passed.services(target)));
+        .anyMatch(each ->
+            each.type() == type
+                && !Collections.disjoint(passed.services(each.target()), passed.services(target)));
   }
 
   private static Stream<ActionPattern> requiredActions(Expectation expectation) {

@@ -78,9 +78,8 @@ final class ClockWarnings {
         && new PerformedActionLog(step)
             .find(timed.action()).stream()
                 .filter(PerformedAction::succeeded)
-                .allMatch(
-                    action ->
-                        action.startTime().plus(timeout).isAfter(step.startTime().plus(limit)));
+                .allMatch(action ->
+                    action.startTime().plus(timeout).isAfter(step.startTime().plus(limit)));
   }
 
   /** Finds an outage that was to end before a fencing, but has outlasted it. */
@@ -127,11 +126,10 @@ final class ClockWarnings {
 
   private static Duration statedTime(List<AppliedEvent> events) {
     return events.stream()
-        .map(
-            applied ->
-                applied.event() instanceof ScenarioEvent.TimePasses passes
-                    ? passes.time()
-                    : Duration.ZERO)
+        .map(applied ->
+            applied.event() instanceof ScenarioEvent.TimePasses passes
+                ? passes.time()
+                : Duration.ZERO)
         .reduce(Duration.ZERO, Duration::plus);
   }
 }

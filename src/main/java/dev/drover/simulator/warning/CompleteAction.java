@@ -41,10 +41,8 @@ record CompleteAction(List<PerformedAction> parts) {
   static List<PerformedAction> attempts(ActionPattern pattern, StepReport step) {
     return new PerformedActionLog(step)
         .find(pattern).stream()
-            .filter(
-                each ->
-                    pattern.type() != ActionType.FENCE
-                        || !FencingEffects.isUnfencing(each.action()))
+            .filter(each ->
+                pattern.type() != ActionType.FENCE || !FencingEffects.isUnfencing(each.action()))
             .toList();
   }
 

@@ -41,18 +41,16 @@ final class DaemonWarnings {
       return Optional.empty();
     }
     return step.trace().fencings().stream()
-        .filter(
-            fencing ->
-                step.appliedEvents().stream()
-                    .anyMatch(applied -> losesPowerDuringDelay(applied, fencing)))
+        .filter(fencing ->
+            step.appliedEvents().stream()
+                .anyMatch(applied -> losesPowerDuringDelay(applied, fencing)))
         .findFirst()
-        .map(
-            fencing ->
-                warn(
-                    step,
-                    "the simulation kept the whole fencing delay, but with `%s` a real cluster ends it when %s loses power"
-                        .formatted(Configuration.POWER_CHECK, fencing.target()),
-                    "let the node lose power before its fencing begins"));
+        .map(fencing ->
+            warn(
+                step,
+                "the simulation kept the whole fencing delay, but with `%s` a real cluster ends it when %s loses power"
+                    .formatted(Configuration.POWER_CHECK, fencing.target()),
+                "let the node lose power before its fencing begins"));
   }
 
   private static boolean losesPowerDuringDelay(AppliedEvent applied, FencingAttempt fencing) {
@@ -70,19 +68,17 @@ final class DaemonWarnings {
         .filter(round -> !round.decision().assessment().quorate())
         .flatMap(round -> round.performedActions().stream())
         .map(PerformedAction::action)
-        .filter(
-            action ->
-                action.task().isStartOrPromote()
-                    && action.node() != null
-                    && workers.contains(action.node()))
+        .filter(action ->
+            action.task().isStartOrPromote()
+                && action.node() != null
+                && workers.contains(action.node()))
         .findFirst()
-        .map(
-            action ->
-                warn(
-                    step,
-                    "the simulation ran `%s %s on %s` without quorum, but a real cluster runs nothing on a remote or guest node without a leader"
-                        .formatted(action.task(), action.resource(), action.node()),
-                    "let the cluster regain quorum first"));
+        .map(action ->
+            warn(
+                step,
+                "the simulation ran `%s %s on %s` without quorum, but a real cluster runs nothing on a remote or guest node without a leader"
+                    .formatted(action.task(), action.resource(), action.node()),
+                "let the cluster regain quorum first"));
   }
 
   private static ScenarioWarning warn(StepReport step, String problem, String advice) {

@@ -131,27 +131,25 @@ final class EventNameWarnings {
   private void checkAttributes(
       Map<String, String> values, String node, Collection<String> present, int line) {
 
-    values.forEach(
-        (name, value) -> {
-          if (value.isEmpty()) {
-            checkRemoval(name, node, present, line);
-          } else {
-            checkSpelling(name, knownAttributes, line);
-          }
-        });
+    values.forEach((name, value) -> {
+      if (value.isEmpty()) {
+        checkRemoval(name, node, present, line);
+      } else {
+        checkSpelling(name, knownAttributes, line);
+      }
+    });
   }
 
   /** The reader has checked the names of built-in options that get a value. */
   private void checkOptions(
       Map<String, String> values, String owner, Collection<String> present, int line) {
-    values.forEach(
-        (name, value) -> {
-          if (value.isEmpty()) {
-            checkRemoval(name, owner, present, line);
-          } else if (OptionCatalogue.isCustom(name)) {
-            checkSpelling(name, findCustomOptions(), line);
-          }
-        });
+    values.forEach((name, value) -> {
+      if (value.isEmpty()) {
+        checkRemoval(name, owner, present, line);
+      } else if (OptionCatalogue.isCustom(name)) {
+        checkSpelling(name, findCustomOptions(), line);
+      }
+    });
   }
 
   private List<String> findCustomOptions() {

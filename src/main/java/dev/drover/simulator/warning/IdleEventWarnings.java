@@ -72,17 +72,15 @@ final class IdleEventWarnings {
       ScenarioEvent event, List<ScenarioEvent> earlier, Scenario scenario) {
     if (event instanceof ScenarioEvent.NetworkHeals) {
       return earlier.stream()
-          .noneMatch(
-              each ->
-                  each instanceof ScenarioEvent.NetworkSplits
-                      || each instanceof ScenarioEvent.ClientNetworkChanged
-                      || each instanceof ScenarioEvent.LinkBreaks);
+          .noneMatch(each ->
+              each instanceof ScenarioEvent.NetworkSplits
+                  || each instanceof ScenarioEvent.ClientNetworkChanged
+                  || each instanceof ScenarioEvent.LinkBreaks);
     } else if (event instanceof AgentEvent.FencingDeviceRepaired
         || event instanceof AgentEvent.AgentRepaired) {
       return earlier.stream()
-          .noneMatch(
-              each ->
-                  each instanceof AgentEvent fault && overlap(fault, (AgentEvent) event, scenario));
+          .noneMatch(each ->
+              each instanceof AgentEvent fault && overlap(fault, (AgentEvent) event, scenario));
     } else if (scenario.beginsWithHistory()) {
       // A recorded status can contain the remaining faults.
       return false;

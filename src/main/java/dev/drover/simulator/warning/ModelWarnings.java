@@ -65,25 +65,24 @@ final class ModelWarnings {
   private static Optional<ScenarioWarning> findRace(StepReport step) {
     return FencingRace.find(step)
         .filter(race -> race.loser().canSucceed() && !isDecidedByEvent(race, step))
-        .map(
-            race -> {
-              String problem =
-                  "the result depends on a race: the simulation fences %s, but %s can be fenced instead%s"
+        .map(race -> {
+          String problem =
+              "the result depends on a race: the simulation fences %s, but %s can be fenced instead%s"
+                  .formatted(
+                      race.winner().target(),
+                      race.loser().target(),
+                      race.canFenceBoth(step.configuration()) ? ", or both" : "");
+          return ScenarioWarning.of(
+                  step.step().lines().first(),
+                  Kind.FENCING_TIMING,
+                  problem,
+                  "let a fixed fencing delay decide it, or see all outcomes with `drover explore`; to test this outcome alone, add")
+              .withStep(
+                  "during %s, node %s loses power"
                       .formatted(
-                          race.winner().target(),
-                          race.loser().target(),
-                          race.canFenceBoth(step.configuration()) ? ", or both" : "");
-              return ScenarioWarning.of(
-                      step.step().lines().first(),
-                      Kind.FENCING_TIMING,
-                      problem,
-                      "let a fixed fencing delay decide it, or see all outcomes with `drover explore`; to test this outcome alone, add")
-                  .withStep(
-                      "during %s, node %s loses power"
-                          .formatted(
-                              SuggestedSteps.quote("fence " + race.winner().target()),
-                              SuggestedSteps.quote(race.winner().target())));
-            });
+                          SuggestedSteps.quote("fence " + race.winner().target()),
+                          SuggestedSteps.quote(race.winner().target())));
+        });
   }
 
   /**
@@ -104,23 +103,20 @@ final class ModelWarnings {
     return step.trace().fencings().stream()
         .filter(fencing -> fencing.hasSucceeded() && isDuring(applied, fencing))
         .map(FencingAttempt::target)
-        .filter(
-            target ->
-                devices.stream()
-                    .anyMatch(
-                        device -> device.id().equals(fault.resource()) && device.mayFence(target)))
+        .filter(target ->
+            devices.stream()
+                .anyMatch(
+                    device -> device.id().equals(fault.resource()) && device.mayFence(target)))
         .findFirst()
-        .map(
-            target ->
-                ScenarioWarning.of(
-                        step.step().lines().of(fault),
-                        Kind.FENCING_TIMING,
-                        "the simulated fencing of %s succeeded because it had begun before `%s`; a real one may fail"
-                            .formatted(target, fault.description()),
-                        "before the event that causes the fencing, write")
-                    .withStep(
-                        "fencing device %s fails"
-                            .formatted(SuggestedSteps.quote(fault.resource()))));
+        .map(target ->
+            ScenarioWarning.of(
+                    step.step().lines().of(fault),
+                    Kind.FENCING_TIMING,
+                    "the simulated fencing of %s succeeded because it had begun before `%s`; a real one may fail"
+                        .formatted(target, fault.description()),
+                    "before the event that causes the fencing, write")
+                .withStep(
+                    "fencing device %s fails".formatted(SuggestedSteps.quote(fault.resource()))));
   }
 
   private static boolean isDuring(AppliedEvent applied, FencingAttempt fencing) {

@@ -41,10 +41,9 @@ final class PeriodWarnings {
       }
     }
     return Optional.ofNullable(after)
-        .map(
-            reference ->
-                warnOfMissingOrigin(
-                    reference, " before `%s` began".formatted(action.description()), passed));
+        .map(reference ->
+            warnOfMissingOrigin(
+                reference, " before `%s` began".formatted(action.description()), passed));
   }
 
   private static Optional<ScenarioWarning> findLateEnd(
@@ -81,9 +80,8 @@ final class PeriodWarnings {
         .flatMap(step -> step.trace().fencings().stream())
         .filter(fencing -> fencing.endTime().isAfter(from) && !fencing.endTime().isAfter(to))
         .filter(fencing -> !FencingEffects.isUnfencing(fencing.started().action()))
-        .map(
-            fencing ->
-                FencingRace.longestRandomDelay(passed.step().configuration(), fencing.target()))
+        .map(fencing ->
+            FencingRace.longestRandomDelay(passed.step().configuration(), fencing.target()))
         .max(Comparator.naturalOrder())
         .orElse(Duration.ZERO);
   }
@@ -126,15 +124,14 @@ final class PeriodWarnings {
         .filter(
             attempt -> !attempt.startTime().isBefore(origin) && attempt.startTime().isBefore(end))
         .findFirst()
-        .map(
-            attempt ->
-                passed.warn(
-                    Kind.OTHER_STEP,
-                    "`%s` began %s into the period, in another step"
-                        .formatted(
-                            PerformedActionLog.describe(attempt),
-                            DurationFormat.format(Duration.between(origin, attempt.startTime()))),
-                    "to check all steps, put the expectation behind `Given after every step,` or under `always`"));
+        .map(attempt ->
+            passed.warn(
+                Kind.OTHER_STEP,
+                "`%s` began %s into the period, in another step"
+                    .formatted(
+                        PerformedActionLog.describe(attempt),
+                        DurationFormat.format(Duration.between(origin, attempt.startTime()))),
+                "to check all steps, put the expectation behind `Given after every step,` or under `always`"));
   }
 
   /**
@@ -149,20 +146,19 @@ final class PeriodWarnings {
     return CompleteAction.attempts(expected.action(), passed.step()).stream()
         .filter(attempt -> attempt.startTime().isBefore(origin))
         .findFirst()
-        .map(
-            attempt ->
-                passed
-                    .warn(
-                        Kind.UNTESTED_PERIOD,
-                        "`%s` began even before `%s` was complete"
-                            .formatted(PerformedActionLog.describe(attempt), after.description()),
-                        "to require the wait, write")
-                    .withStep(
-                        "the expectation {happens: %s, at-least: %s, after: %s} is met"
-                            .formatted(
-                                expected.action().description(),
-                                DurationFormat.format(expected.within()),
-                                after.description())));
+        .map(attempt ->
+            passed
+                .warn(
+                    Kind.UNTESTED_PERIOD,
+                    "`%s` began even before `%s` was complete"
+                        .formatted(PerformedActionLog.describe(attempt), after.description()),
+                    "to require the wait, write")
+                .withStep(
+                    "the expectation {happens: %s, at-least: %s, after: %s} is met"
+                        .formatted(
+                            expected.action().description(),
+                            DurationFormat.format(expected.within()),
+                            after.description())));
   }
 
   private static ScenarioWarning warnOfMissingOrigin(

@@ -61,15 +61,13 @@ final class ReasonWarnings {
     return sources.stream()
         .flatMap(Supplier::get)
         .findFirst()
-        .map(
-            reason ->
-                passed
-                    .warn(Kind.UNRELATED_REASON, problem, "quote its own reason, as in")
-                    .withStep(SuggestedSteps.reason(expected.subject(), reason)))
-        .or(
-            () ->
-                Optional.of(
-                    passed.warn(Kind.UNRELATED_REASON, problem, "quote words from `drover why`")));
+        .map(reason ->
+            passed
+                .warn(Kind.UNRELATED_REASON, problem, "quote its own reason, as in")
+                .withStep(SuggestedSteps.reason(expected.subject(), reason)))
+        .or(() ->
+            Optional.of(
+                passed.warn(Kind.UNRELATED_REASON, problem, "quote words from `drover why`")));
   }
 
   private static List<Supplier<Stream<String>>> sourcesFor(ActionPattern pattern, StepReport step) {
@@ -81,13 +79,8 @@ final class ReasonWarnings {
         if (attempts.contains(attempt)) {
           Action action = attempt.action();
           String name = Objects.requireNonNullElse(action.resource(), pattern.target());
-          sources.add(
-              () ->
-                  decision
-                      .explanation()
-                      .inPlainWords(null, List.of())
-                      .explainAction(action)
-                      .stream());
+          sources.add(() ->
+              decision.explanation().inPlainWords(null, List.of()).explainAction(action).stream());
           sources.add(() -> Stream.ofNullable(action.reason()));
           sources.add(() -> statedReasons(decision, name));
           sources.add(() -> decision.explanation().scoresInFavourOf(action));

@@ -88,14 +88,13 @@ public final class ScenarioWarnings {
     return passed.steps().subList(0, passed.index()).stream()
         .flatMap(step -> Stream.ofNullable(new ExpectationChecker(step).check(invariant).actual()))
         .findFirst()
-        .map(
-            actual ->
-                passed
-                    .warn(
-                        Kind.OTHER_STEP,
-                        "`%s` is false for an earlier step: %s"
-                            .formatted(invariant.description(), actual),
-                        "if that is intended, write")
-                    .withStep("since the latest events, " + SuggestedSteps.holds(invariant)));
+        .map(actual ->
+            passed
+                .warn(
+                    Kind.OTHER_STEP,
+                    "`%s` is false for an earlier step: %s"
+                        .formatted(invariant.description(), actual),
+                    "if that is intended, write")
+                .withStep("since the latest events, " + SuggestedSteps.holds(invariant)));
   }
 }

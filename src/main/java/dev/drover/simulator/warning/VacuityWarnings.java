@@ -35,11 +35,10 @@ final class VacuityWarnings {
   static Optional<ScenarioWarning> find(Expectation expectation, PassedExpectation passed) {
     if (expectation instanceof Expectation.NeverActiveTwice twice) {
       return findNeverActive(twice.resource(), passed)
-          .or(
-              () ->
-                  isSingle(twice.resource(), passed)
-                      ? findUndisturbed(twice.resource(), passed)
-                      : Optional.empty());
+          .or(() ->
+              isSingle(twice.resource(), passed)
+                  ? findUndisturbed(twice.resource(), passed)
+                  : Optional.empty());
     } else if (expectation instanceof Expectation.NeverSignedTwice twice) {
       return findNeverActive(twice.resource(), passed)
           .or(() -> findNeverPromoted(twice.resource(), passed))
@@ -103,58 +102,49 @@ final class VacuityWarnings {
     return step.performedActions().stream().noneMatch(each -> each.action().task().isStopOrDemote())
         && step.appliedEvents().stream()
             .map(AppliedEvent::event)
-            .allMatch(
-                event ->
-                    event instanceof ScenarioEvent.TimePasses
-                        || event instanceof ScenarioEvent.ClusterRechecks
-                        || event instanceof ChainEvent.IntervalChanges);
+            .allMatch(event ->
+                event instanceof ScenarioEvent.TimePasses
+                    || event instanceof ScenarioEvent.ClusterRechecks
+                    || event instanceof ChainEvent.IntervalChanges);
   }
 
   private static Optional<ScenarioWarning> findNeverActive(
       String resource, PassedExpectation passed) {
     return passed.services(resource).stream()
-        .filter(
-            service ->
-                !hasHadRole(service, Role::isActive, passed)
-                    && !isExpectedInactive(service, passed))
+        .filter(service ->
+            !hasHadRole(service, Role::isActive, passed) && !isExpectedInactive(service, passed))
         .findFirst()
-        .map(
-            service ->
-                passed
-                    .warn(
-                        Kind.CANNOT_FAIL,
-                        service + " never ran in this scenario",
-                        "let it run; if it must not, add")
-                    .withStep(SuggestedSteps.quote(service) + " runs nowhere"));
+        .map(service ->
+            passed
+                .warn(
+                    Kind.CANNOT_FAIL,
+                    service + " never ran in this scenario",
+                    "let it run; if it must not, add")
+                .withStep(SuggestedSteps.quote(service) + " runs nowhere"));
   }
 
   private static Optional<ScenarioWarning> findNeverPromoted(
       String resource, PassedExpectation passed) {
     return passed.services(resource).stream()
-        .filter(
-            service ->
-                isPromotable(service, passed)
-                    && !hasHadRole(service, Role.PROMOTED::equals, passed)
-                    && !isExpectedInactive(service, passed))
+        .filter(service ->
+            isPromotable(service, passed)
+                && !hasHadRole(service, Role.PROMOTED::equals, passed)
+                && !isExpectedInactive(service, passed))
         .findFirst()
-        .map(
-            service ->
-                passed
-                    .warn(
-                        Kind.CANNOT_FAIL,
-                        service + " was never promoted in this scenario",
-                        "give it a promotion score; if it must not be promoted, add")
-                    .withStep(SuggestedSteps.quote(service) + " was not promoted"));
+        .map(service ->
+            passed
+                .warn(
+                    Kind.CANNOT_FAIL,
+                    service + " was never promoted in this scenario",
+                    "give it a promotion score; if it must not be promoted, add")
+                .withStep(SuggestedSteps.quote(service) + " was not promoted"));
   }
 
   private static boolean hasHadRole(
       String service, Predicate<Role> role, PassedExpectation passed) {
     return passed.lastStep().chainHistory().states().stream()
-        .flatMap(
-            state ->
-                SimulatedMachines.rolesByMachine(state.runningServices(), service)
-                    .values()
-                    .stream())
+        .flatMap(state ->
+            SimulatedMachines.rolesByMachine(state.runningServices(), service).values().stream())
         .anyMatch(role);
   }
 
@@ -201,13 +191,12 @@ final class VacuityWarnings {
   private static boolean isPromotable(String resource, PassedExpectation passed) {
     return views(passed)
         .map(PartitionView::assessment)
-        .anyMatch(
-            assessment ->
-                assessment
-                    .allResources()
-                    .filter(ResourceAssessment::promotable)
-                    .flatMap(ResourceAssessment::primitives)
-                    .anyMatch(assessment.primitivesNamed(resource)::contains));
+        .anyMatch(assessment ->
+            assessment
+                .allResources()
+                .filter(ResourceAssessment::promotable)
+                .flatMap(ResourceAssessment::primitives)
+                .anyMatch(assessment.primitivesNamed(resource)::contains));
   }
 
   private static Optional<ScenarioWarning> findUnreachableLimit(
@@ -255,21 +244,18 @@ final class VacuityWarnings {
         .filter(name -> name.startsWith(FailCount.PREFIX) && name.contains("#"))
         .map(name -> name.substring(FailCount.PREFIX.length(), name.indexOf('#')))
         .filter(failed -> !counted.contains(failed))
-        .filter(
-            failed ->
-                counted.stream()
-                    .anyMatch(
-                        name ->
-                            ServiceNames.isInstanceOf(failed, name)
-                                || ServiceNames.isInstanceOf(name, failed)))
+        .filter(failed ->
+            counted.stream()
+                .anyMatch(name ->
+                    ServiceNames.isInstanceOf(failed, name)
+                        || ServiceNames.isInstanceOf(name, failed)))
         .findFirst()
-        .map(
-            failed ->
-                passed.warn(
-                    Kind.CANNOT_FAIL,
-                    "the failures of %s are counted under the name %s"
-                        .formatted(expected.resource(), failed),
-                    "use that name"));
+        .map(failed ->
+            passed.warn(
+                Kind.CANNOT_FAIL,
+                "the failures of %s are counted under the name %s"
+                    .formatted(expected.resource(), failed),
+                "use that name"));
   }
 
   private static Optional<ScenarioWarning> findUnknownAttribute(
@@ -324,20 +310,18 @@ final class VacuityWarnings {
         .filter(finding -> finding.check().equals(check))
         .map(finding -> finding.subject())
         .filter(other -> !other.equals(subject))
-        .filter(
-            other ->
-                other.isEmpty()
-                    || !Collections.disjoint(passed.services(other), passed.services(subject)))
+        .filter(other ->
+            other.isEmpty()
+                || !Collections.disjoint(passed.services(other), passed.services(subject)))
         .findFirst()
-        .map(
-            other ->
-                passed
-                    .warn(
-                        Kind.CANNOT_FAIL,
-                        "the check `%s` has a finding, but names %s instead of %s"
-                            .formatted(check, other.isEmpty() ? "the cluster" : other, subject),
-                        "write")
-                    .withStep("verify does not report " + SuggestedSteps.quote(check)));
+        .map(other ->
+            passed
+                .warn(
+                    Kind.CANNOT_FAIL,
+                    "the check `%s` has a finding, but names %s instead of %s"
+                        .formatted(check, other.isEmpty() ? "the cluster" : other, subject),
+                    "write")
+                .withStep("verify does not report " + SuggestedSteps.quote(check)));
   }
 
   private static Stream<PartitionView> views(PassedExpectation passed) {

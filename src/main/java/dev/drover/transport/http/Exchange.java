@@ -69,14 +69,13 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
     if (tls != null) {
       channel.pipeline().addFirst(tls);
       tls.handshakeFuture()
-          .addListener(
-              handshake -> {
-                if (handshake.isSuccess()) {
-                  missingStep = waitsForResponse;
-                } else {
-                  fail(CheckFailure.of(new SSLException(handshake.cause())));
-                }
-              });
+          .addListener(handshake -> {
+            if (handshake.isSuccess()) {
+              missingStep = waitsForResponse;
+            } else {
+              fail(CheckFailure.of(new SSLException(handshake.cause())));
+            }
+          });
     }
     channel.writeAndFlush(request);
   }

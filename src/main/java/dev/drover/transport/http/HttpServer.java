@@ -197,11 +197,10 @@ public final class HttpServer implements AutoCloseable {
     idleConnections.add(channel);
     channel
         .closeFuture()
-        .addListener(
-            closed -> {
-              connectionCount--;
-              idleConnections.remove(channel);
-            });
+        .addListener(closed -> {
+          connectionCount--;
+          idleConnections.remove(channel);
+        });
     closeAfter(channel, limits.connectionTime());
     channel
         .pipeline()

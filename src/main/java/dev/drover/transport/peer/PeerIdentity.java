@@ -105,10 +105,9 @@ public record PeerIdentity(String cluster, PeerRole role, String name) {
           "identities in the certificate: " + uris + ", expected one");
     }
     return PeerIdentity.parse(uris.get(0))
-        .orElseThrow(
-            () ->
-                new CertificateParsingException(
-                    "`" + uris.get(0) + "` is not the identity of a node or operator"));
+        .orElseThrow(() ->
+            new CertificateParsingException(
+                "`" + uris.get(0) + "` is not the identity of a node or operator"));
   }
 
   /** Returns the alternative names of a certificate that have one of these X.509 types. */

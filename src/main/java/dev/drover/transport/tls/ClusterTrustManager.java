@@ -108,9 +108,8 @@ final class ClusterTrustManager extends X509ExtendedTrustManager {
     Collection<List<?>> names = certificate.getSubjectAlternativeNames();
     if (names == null
         || names.stream()
-            .noneMatch(
-                name ->
-                    name.get(0).equals(DNS_NAME) && host.equalsIgnoreCase((String) name.get(1)))) {
+            .noneMatch(name ->
+                name.get(0).equals(DNS_NAME) && host.equalsIgnoreCase((String) name.get(1)))) {
       throw new CertificateException("the certificate is not valid for `" + host + "`");
     }
   }

@@ -63,27 +63,25 @@ final class ConditionCheck {
     String key = set.values().keySet().iterator().next();
     return testsIn(set.condition())
         .flatMap(test -> checkInSet(test, place.kind()).stream())
-        .map(
-            mistake ->
-                place
-                    .toFinding(
-                        IneffectiveSettings.WITHOUT_EFFECT,
-                        key,
-                        "the condition of `%s` %s".formatted(key, mistake.problem()),
-                        "")
-                    .withRemedy(mistake.remedy()));
+        .map(mistake ->
+            place
+                .toFinding(
+                    IneffectiveSettings.WITHOUT_EFFECT,
+                    key,
+                    "the condition of `%s` %s".formatted(key, mistake.problem()),
+                    "")
+                .withRemedy(mistake.remedy()));
   }
 
   private Stream<Finding> checkLocation(LocationConstraint location) {
     return location.rules().stream()
         .flatMap(rule -> testsIn(rule.condition()))
         .flatMap(test -> checkInLocation(test).stream())
-        .map(
-            mistake ->
-                ConstraintCheck.toFinding(
-                    location.id(),
-                    "a condition of the location %s %s".formatted(location.id(), mistake.problem()),
-                    mistake.remedy()));
+        .map(mistake ->
+            ConstraintCheck.toFinding(
+                location.id(),
+                "a condition of the location %s %s".formatted(location.id(), mistake.problem()),
+                mistake.remedy()));
   }
 
   private static Stream<ConditionExpression> testsIn(@Nullable ConditionExpression condition) {
@@ -162,21 +160,19 @@ final class ConditionCheck {
     }
     return names
         .findIntendedNode(value)
-        .map(
-            node ->
-                new Mistake(
-                    "names `%s`, which is no node".formatted(value),
-                    SpellingSuggestion.didYouMean(node)));
+        .map(node ->
+            new Mistake(
+                "names `%s`, which is no node".formatted(value),
+                SpellingSuggestion.didYouMean(node)));
   }
 
   private Optional<Mistake> checkAttributeName(String attribute) {
     return names
         .findIntendedAttribute(attribute)
-        .map(
-            name ->
-                new Mistake(
-                    "tests `%s`, which no node has".formatted(attribute),
-                    SpellingSuggestion.didYouMean(name)));
+        .map(name ->
+            new Mistake(
+                "tests `%s`, which no node has".formatted(attribute),
+                SpellingSuggestion.didYouMean(name)));
   }
 
   private Optional<Mistake> checkType(AttributeTest test) {

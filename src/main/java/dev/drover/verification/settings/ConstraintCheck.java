@@ -166,13 +166,12 @@ final class ConstraintCheck {
   private void checkAttribute(String id, String type, @Nullable String attribute) {
     Optional.ofNullable(attribute)
         .flatMap(nodeNames::findIntendedAttribute)
-        .ifPresent(
-            intended ->
-                add(
-                    id,
-                    "the %s %s reads the attribute `%s`, which no node has"
-                        .formatted(type, id, attribute),
-                    SpellingSuggestion.didYouMean(intended)));
+        .ifPresent(intended ->
+            add(
+                id,
+                "the %s %s reads the attribute `%s`, which no node has"
+                    .formatted(type, id, attribute),
+                SpellingSuggestion.didYouMean(intended)));
   }
 
   private boolean isTagOrTemplate(@Nullable String name) {
@@ -253,12 +252,11 @@ final class ConstraintCheck {
           .map(Map.Entry::getKey)
           .filter(key -> !readKeys.contains(key))
           .sorted()
-          .forEach(
-              key ->
-                  add(
-                      id,
-                      "`%s` of a resource set has no effect in the %s %s".formatted(key, type, id),
-                      "remove it; such a set can have " + FindingText.names(readKeys)));
+          .forEach(key ->
+              add(
+                  id,
+                  "`%s` of a resource set has no effect in the %s %s".formatted(key, type, id),
+                  "remove it; such a set can have " + FindingText.names(readKeys)));
     }
   }
 

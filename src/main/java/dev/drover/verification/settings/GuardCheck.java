@@ -49,15 +49,14 @@ final class GuardCheck {
     return heirsAmong(members)
         .filter(
             heir -> heir.agent() != null && UNGUARDED_STANDARDS.contains(heir.agent().standard()))
-        .map(
-            heir ->
-                unguarded(
-                        SubjectKind.RESOURCE,
-                        heir.id(),
-                        "it inherits `%s`, which applies only to a systemd unit"
-                            .formatted(GuardedUnits.OPTION))
-                    .withRemedy(
-                        "run the service as a systemd unit, or set the option to `false` for it"));
+        .map(heir ->
+            unguarded(
+                    SubjectKind.RESOURCE,
+                    heir.id(),
+                    "it inherits `%s`, which applies only to a systemd unit"
+                        .formatted(GuardedUnits.OPTION))
+                .withRemedy(
+                    "run the service as a systemd unit, or set the option to `false` for it"));
   }
 
   private static Stream<ResourceConfig> heirsAmong(List<ResourceConfig> members) {
@@ -76,16 +75,15 @@ final class GuardCheck {
         .filter(signer -> signer.role() == Role.STARTED && !guarded.contains(signer.resource()))
         .flatMap(signer -> configuration.findResource(signer.resource()).stream())
         .filter(signer -> signer.agent() != null && signer.agent().mayBeUnit())
-        .map(
-            signer ->
-                Finding.of(
-                        IneffectiveSettings.PROTECTION_ABSENT,
-                        SubjectKind.RESOURCE,
-                        signer.id(),
-                        "it signs, but has no guard against foreign starts",
-                        "systemd or a container engine can start it on the backup, where it signs twice")
-                    .withSeverity(Severity.DANGER)
-                    .withRemedy("set `%s: true` for it".formatted(GuardedUnits.OPTION)));
+        .map(signer ->
+            Finding.of(
+                    IneffectiveSettings.PROTECTION_ABSENT,
+                    SubjectKind.RESOURCE,
+                    signer.id(),
+                    "it signs, but has no guard against foreign starts",
+                    "systemd or a container engine can start it on the backup, where it signs twice")
+                .withSeverity(Severity.DANGER)
+                .withRemedy("set `%s: true` for it".formatted(GuardedUnits.OPTION)));
   }
 
   /** Finds the nodes that have reported a guard as missing or ineffective. */
@@ -95,14 +93,13 @@ final class GuardCheck {
     }
     return state.status().nodes().stream()
         .filter(node -> node.belongsToCluster() && node.get(NodeFlag.START_GUARD_FAILURE) != null)
-        .map(
-            node ->
-                unguarded(
-                        SubjectKind.NODE,
-                        node.name(),
-                        "it cannot prevent foreign starts (%s)"
-                            .formatted(node.get(NodeFlag.START_GUARD_FAILURE)))
-                    .withRemedy("remove that cause; the node tries again within a minute"));
+        .map(node ->
+            unguarded(
+                    SubjectKind.NODE,
+                    node.name(),
+                    "it cannot prevent foreign starts (%s)"
+                        .formatted(node.get(NodeFlag.START_GUARD_FAILURE)))
+                .withRemedy("remove that cause; the node tries again within a minute"));
   }
 
   private static boolean hasProject(Configuration configuration) {

@@ -29,10 +29,8 @@ final class HiddenValueCheck {
     SettingSet own = setting.set();
     List<SettingSet> earlier = sets.subList(0, sets.indexOf(own));
     if (earlier.stream()
-        .anyMatch(
-            set ->
-                SettingResolver.DEFAULT_MARKER.equalsIgnoreCase(
-                    set.values().get(setting.name())))) {
+        .anyMatch(set ->
+            SettingResolver.DEFAULT_MARKER.equalsIgnoreCase(set.values().get(setting.name())))) {
       return Optional.empty();
     }
     for (SettingSet set : earlier) {

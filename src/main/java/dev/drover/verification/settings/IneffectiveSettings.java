@@ -84,11 +84,10 @@ public final class IneffectiveSettings {
     Stream<Finding> ofSettings =
         settings()
             .flatMap(setting -> check(setting).stream())
-            .filter(
-                finding ->
-                    finding.check().equals(PROTECTION_ABSENT)
-                        || SettingNameCheck.isUnknownToProduct(finding.partName())
-                        || PolicyOption.find(finding.partName()).isPresent());
+            .filter(finding ->
+                finding.check().equals(PROTECTION_ABSENT)
+                    || SettingNameCheck.isUnknownToProduct(finding.partName())
+                    || PolicyOption.find(finding.partName()).isPresent());
     return Stream.of(
             ofSettings,
             GuardCheck.checkHeirs(state.configuration()),

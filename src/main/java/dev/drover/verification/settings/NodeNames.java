@@ -62,10 +62,9 @@ final class NodeNames {
       return Optional.empty();
     }
     return SpellingSuggestion.closest(name, BUILT_IN_ATTRIBUTES, 1)
-        .or(
-            () ->
-                SpellingSuggestion.closest(
-                    name, attributes, Math.max(1, name.length() / CHARACTERS_PER_EDIT)));
+        .or(() ->
+            SpellingSuggestion.closest(
+                name, attributes, Math.max(1, name.length() / CHARACTERS_PER_EDIT)));
   }
 
   /**

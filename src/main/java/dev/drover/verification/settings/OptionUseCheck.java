@@ -62,10 +62,9 @@ final class OptionUseCheck {
     }
     return Optional.ofNullable(use.prerequisite())
         .filter(needed -> !canBeMet(needed))
-        .map(
-            needed ->
-                setting.hasNoEffect(
-                    describe(needed), "remove it, or change `%s`".formatted(needed.option())));
+        .map(needed ->
+            setting.hasNoEffect(
+                describe(needed), "remove it, or change `%s`".formatted(needed.option())));
   }
 
   /** Returns one piece of advice for all options of a place that only Pacemaker reads. */
@@ -73,12 +72,11 @@ final class OptionUseCheck {
     List<OptionDefinition> ignored =
         place
             .settings()
-            .flatMap(
-                setting ->
-                    place
-                        .findOption(setting.name())
-                        .filter(option -> !asksForNothing(setting, option))
-                        .stream())
+            .flatMap(setting ->
+                place
+                    .findOption(setting.name())
+                    .filter(option -> !asksForNothing(setting, option))
+                    .stream())
             .filter(option -> option.use().target() == OptionUse.Target.NOWHERE)
             .distinct()
             .toList();
@@ -91,10 +89,9 @@ final class OptionUseCheck {
         new ArrayList<>(List.of(ignored.size() == 1 ? "remove it" : "remove them"));
     ignored.stream()
         .filter(option -> option.use().replacement() != null)
-        .forEach(
-            option ->
-                remedies.add(
-                    "in place of `%s`, %s".formatted(option.name(), option.use().replacement())));
+        .forEach(option ->
+            remedies.add(
+                "in place of `%s`, %s".formatted(option.name(), option.use().replacement())));
     return Optional.of(
         place
             .toFinding(
@@ -144,9 +141,8 @@ final class OptionUseCheck {
     return configuration.resources().stream()
         .filter(resource -> resource.kind() != ResourceKind.CLONE && resource.container() == null)
         .flatMap(ResourceConfig::selfAndDescendants)
-        .anyMatch(
-            resource ->
-                resource.id().equals(place.owner()) && GuestNodeConfig.of(resource).isPresent());
+        .anyMatch(resource ->
+            resource.id().equals(place.owner()) && GuestNodeConfig.of(resource).isPresent());
   }
 
   private boolean mayBePromotable(ResourceConfig resource) {

@@ -84,37 +84,34 @@ final class OptionValueCheck {
         option.type() == OptionType.DURATION || option.type() == OptionType.SIGNED_DURATION;
     return DurationParser.parse(setting.value())
         .filter(length -> isDuration && length.compareTo(DurationParser.MAXIMUM) > 0)
-        .map(
-            length ->
-                setting.misleads(
-                    "`%s: %s` is cut to the longest possible duration, which is %d days and %d hours"
-                        .formatted(
-                            setting.name(),
-                            setting.value(),
-                            DurationParser.MAXIMUM.toDays(),
-                            DurationParser.MAXIMUM.toHoursPart()),
-                    "set at most %dh".formatted(DurationParser.MAXIMUM.toHours())));
+        .map(length ->
+            setting.misleads(
+                "`%s: %s` is cut to the longest possible duration, which is %d days and %d hours"
+                    .formatted(
+                        setting.name(),
+                        setting.value(),
+                        DurationParser.MAXIMUM.toDays(),
+                        DurationParser.MAXIMUM.toHoursPart()),
+                "set at most %dh".formatted(DurationParser.MAXIMUM.toHours())));
   }
 
   private static Optional<Finding> checkRecheckInterval(PlacedSetting setting) {
     return DurationParser.parse(setting.value())
         .filter(interval -> interval.isZero() || interval.compareTo(MAX_RECHECK_INTERVAL) > 0)
-        .map(
-            interval ->
-                setting
-                    .hasNoEffect(
-                        "a running cluster decides at least once a minute",
-                        "remove it, or set at most 1min")
-                    .withSeverity(Severity.ADVICE));
+        .map(interval ->
+            setting
+                .hasNoEffect(
+                    "a running cluster decides at least once a minute",
+                    "remove it, or set at most 1min")
+                .withSeverity(Severity.ADVICE));
   }
 
   private static Optional<Finding> checkNodeTimeout(PlacedSetting setting) {
     return DurationParser.parse(setting.value())
         .filter(timeout -> timeout.compareTo(MAX_NODE_TIMEOUT) > 0)
-        .map(
-            timeout ->
-                setting.misleads(
-                    "`node-timeout` exceeds its maximum of 10 minutes", "set at most 10min"));
+        .map(timeout ->
+            setting.misleads(
+                "`node-timeout` exceeds its maximum of 10 minutes", "set at most 10min"));
   }
 
   private static Optional<Finding> checkPriority(PlacedSetting setting) {
@@ -158,9 +155,8 @@ final class OptionValueCheck {
 
   private Stream<SignerConfig> signersWith(PlacedSetting setting) {
     return SignerConfig.in(configuration).stream()
-        .filter(
-            signer ->
-                setting.place().receivers().anyMatch(each -> each.id().equals(signer.resource())));
+        .filter(signer ->
+            setting.place().receivers().anyMatch(each -> each.id().equals(signer.resource())));
   }
 
   private static Finding lacks(PlacedSetting setting, String expected) {
@@ -171,11 +167,10 @@ final class OptionValueCheck {
   private static Optional<Finding> checkEndpoint(PlacedSetting setting) {
     return CheckMistake.findAll(new ClientEndpoint("", setting.value()).toCheck()).stream()
         .findFirst()
-        .map(
-            mistake ->
-                setting.misleads(
-                    "no node can ask at the value of `%s`".formatted(setting.name()),
-                    "write " + mistake.expected()));
+        .map(mistake ->
+            setting.misleads(
+                "no node can ask at the value of `%s`".formatted(setting.name()),
+                "write " + mistake.expected()));
   }
 
   private static Optional<Finding> checkExitCodes(PlacedSetting setting) {

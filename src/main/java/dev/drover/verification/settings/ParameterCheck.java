@@ -52,11 +52,10 @@ final class ParameterCheck {
     return OptionCatalogue.load()
         .find(setting.name(), OptionScope.values())
         .map(option -> SettingNameCheck.misplaced(setting, option.scope()))
-        .orElseGet(
-            () ->
-                setting.hasNoEffect(
-                    "systemd units and init scripts get no parameters",
-                    "set it in the service's own configuration, or remove it"));
+        .orElseGet(() ->
+            setting.hasNoEffect(
+                "systemd units and init scripts get no parameters",
+                "set it in the service's own configuration, or remove it"));
   }
 
   private static Optional<Finding> checkCompose(PlacedSetting setting) {

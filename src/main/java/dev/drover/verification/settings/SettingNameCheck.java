@@ -171,16 +171,14 @@ final class SettingNameCheck {
     }
     int edits = (name.length() - custom.length()) / CHARACTERS_PER_EDIT;
     return SpellingSuggestion.closest(name, CUSTOM_NAMES, edits)
-        .or(
-            () ->
-                SpellingSuggestion.closest(
-                    PRODUCT_PREFIX + name.substring(custom.length()), CUSTOM_NAMES, edits))
-        .or(
-            () ->
-                PolicyOption.ALL.stream()
-                    .map(PolicyOption::name)
-                    .filter(known -> differsInOneEnding(name, known))
-                    .findFirst());
+        .or(() ->
+            SpellingSuggestion.closest(
+                PRODUCT_PREFIX + name.substring(custom.length()), CUSTOM_NAMES, edits))
+        .or(() ->
+            PolicyOption.ALL.stream()
+                .map(PolicyOption::name)
+                .filter(known -> differsInOneEnding(name, known))
+                .findFirst());
   }
 
   /**

@@ -133,10 +133,9 @@ record SettingPlace(
   /** Returns the settings that have a value. */
   Stream<PlacedSetting> settings() {
     return sets.stream()
-        .flatMap(
-            set ->
-                set.values().entrySet().stream()
-                    .map(entry -> new PlacedSetting(this, set, entry.getKey(), entry.getValue())))
+        .flatMap(set ->
+            set.values().entrySet().stream()
+                .map(entry -> new PlacedSetting(this, set, entry.getKey(), entry.getValue())))
         .filter(setting -> !setting.value().isBlank())
         .filter(setting -> !setting.value().equalsIgnoreCase(SettingResolver.DEFAULT_MARKER));
   }
@@ -151,13 +150,12 @@ record SettingPlace(
    */
   Stream<AgentId> agents() {
     return receivers()
-        .flatMap(
-            resource -> {
-              ContainerConfig container = resource.container();
-              return container == null
-                  ? Stream.ofNullable(resource.agent())
-                  : Stream.of(new AgentId("ocf", "heartbeat", container.engine()));
-            });
+        .flatMap(resource -> {
+          ContainerConfig container = resource.container();
+          return container == null
+              ? Stream.ofNullable(resource.agent())
+              : Stream.of(new AgentId("ocf", "heartbeat", container.engine()));
+        });
   }
 
   /** Finds an option whose scope includes this place. */

@@ -158,23 +158,22 @@ class ClusterProblemFinderTest {
   }
 
   private void fail(String task, String node, long intervalMs, int exitCode, String reason) {
-    editStatus(
-        status -> {
-          AgentId agent = new AgentId("ocf", "acme", "web");
-          OperationHistoryWriter.recordResult(
-              status.node(node),
-              HistoryEntry.simple("web", "web", agent, TaskName.of(task), intervalMs, 0),
-              new OperationResult(OperationResult.DONE, exitCode, reason),
-              EARLIER);
-          FailureCounter.count(
-              status.node(node),
-              "web",
-              TaskName.of(task),
-              intervalMs,
-              exitCode,
-              intervalMs == 0,
-              EARLIER);
-        });
+    editStatus(status -> {
+      AgentId agent = new AgentId("ocf", "acme", "web");
+      OperationHistoryWriter.recordResult(
+          status.node(node),
+          HistoryEntry.simple("web", "web", agent, TaskName.of(task), intervalMs, 0),
+          new OperationResult(OperationResult.DONE, exitCode, reason),
+          EARLIER);
+      FailureCounter.count(
+          status.node(node),
+          "web",
+          TaskName.of(task),
+          intervalMs,
+          exitCode,
+          intervalMs == 0,
+          EARLIER);
+    });
   }
 
   private void fenced(String node, FencingReportEntry.State progress, String detail) {
@@ -206,14 +205,13 @@ class ClusterProblemFinderTest {
             List.of(),
             facts -> decision.checks().diagnose(facts).orElseThrow());
     return ClusterProblemFinder.find(observation).stream()
-        .map(
-            problem ->
-                "%s %s: %s $ %s"
-                    .formatted(
-                        problem.severity(),
-                        problem.subject(),
-                        problem.sentence(),
-                        ShellCommand.of(problem.remedy())))
+        .map(problem ->
+            "%s %s: %s $ %s"
+                .formatted(
+                    problem.severity(),
+                    problem.subject(),
+                    problem.sentence(),
+                    ShellCommand.of(problem.remedy())))
         .toList();
   }
 
@@ -617,13 +615,12 @@ class ClusterProblemFinderTest {
 
   @Test
   void probeThatFoundResourceRunningIsNoFailure() {
-    editStatus(
-        status ->
-            OperationHistoryWriter.recordResult(
-                status.node("a"),
-                HistoryEntry.simple("web", "web", null, Task.MONITOR, 0, 7),
-                OperationResult.exited(0),
-                EARLIER));
+    editStatus(status ->
+        OperationHistoryWriter.recordResult(
+            status.node("a"),
+            HistoryEntry.simple("web", "web", null, Task.MONITOR, 0, 7),
+            OperationResult.exited(0),
+            EARLIER));
     assertProblems();
   }
 

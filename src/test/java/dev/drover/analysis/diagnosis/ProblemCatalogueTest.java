@@ -55,11 +55,10 @@ class ProblemCatalogueTest {
     assertThat(Stream.of(RemedyKind.values()).map(kind -> kind.of("web", "a")))
         .filteredOn(remedy -> remedy.words().contains("cleanup"))
         .isNotEmpty()
-        .allSatisfy(
-            remedy ->
-                assertThat(remedy.advice().split("clean", 2)[0])
-                    .as(remedy.kind().name())
-                    .containsPattern("fix|repair|stop|prevent"));
+        .allSatisfy(remedy ->
+            assertThat(remedy.advice().split("clean", 2)[0])
+                .as(remedy.kind().name())
+                .containsPattern("fix|repair|stop|prevent"));
   }
 
   @Test

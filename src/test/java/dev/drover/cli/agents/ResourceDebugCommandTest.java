@@ -114,12 +114,12 @@ class ResourceDebugCommandTest {
   void parametersDependOnTheNameOfTheNode(String node, String expected) throws InputException {
     String cluster =
         """
-      nodes: [one, two]
-      resources:
-        - primitive: web
-          agent: ocf:nobody:web
-          parameters: [{when: {attribute: "#uname", is: one}, values: {nic: eth1}}, {values: {nic: eth0}}]
-      """;
+        nodes: [one, two]
+        resources:
+          - primitive: web
+            agent: ocf:nobody:web
+            parameters: [{when: {attribute: "#uname", is: one}, values: {nic: eth1}}, {values: {nic: eth0}}]
+        """;
     ResourceDebugCommand command =
         CommandLine.populateCommand(
             new ResourceDebugCommand(), "monitor", "web", file, "--node", node);

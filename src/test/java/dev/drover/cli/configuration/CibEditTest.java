@@ -117,7 +117,8 @@ class CibEditTest extends FileCommandTestBase {
                 <instance_attributes id="web-instance_attributes">
                   <nvpair id="web-instance_attributes-port" name="port" value="&lt;81&gt;"/>
                 </instance_attributes>
-              </primitive>""");
+              </primitive>\
+        """);
   }
 
   @Test
@@ -129,7 +130,8 @@ class CibEditTest extends FileCommandTestBase {
         <meta_attributes id="db-meta_attributes">
                   <nvpair id="db-meta_attributes-priority" name="priority" value="3"/>
                 </meta_attributes>
-                <operations>""");
+                <operations>\
+        """);
   }
 
   @Test

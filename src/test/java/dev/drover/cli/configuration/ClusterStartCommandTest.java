@@ -36,14 +36,13 @@ class ClusterStartCommandTest {
     StringWriter out = new StringWriter();
     PrintWriter writer = new PrintWriter(out);
     ClusterStartCommand command =
-        new ClusterStartCommand(
-            (program, whenEnded) -> {
-              programs.add(String.join(" ", program.command()));
-              whenEnded.accept(
-                  new ProgramResult(
-                      EndKind.EXITED, systemctlExitCode, "", "no such unit\n", Duration.ZERO));
-              return () -> {};
-            });
+        new ClusterStartCommand((program, whenEnded) -> {
+          programs.add(String.join(" ", program.command()));
+          whenEnded.accept(
+              new ProgramResult(
+                  EndKind.EXITED, systemctlExitCode, "", "no such unit\n", Duration.ZERO));
+          return () -> {};
+        });
     List<String> arguments = new ArrayList<>(List.of(words));
     arguments.addAll(List.of("--site", site.toString()));
     int exitCode =

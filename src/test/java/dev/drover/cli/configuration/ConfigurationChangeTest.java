@@ -147,11 +147,10 @@ class ConfigurationChangeTest {
     store.text = "options: {batch-limit: 5}\nnodes: [n1]\n";
     Result result =
         new ConfigurationChange(store, Mode.PLAIN)
-            .run(
-                document -> {
-                  document.changeSettings("options", Map.of("batch-limit", "5"));
-                  document.replaceOverride(Kind.CLUSTER_OPTION, "", "batch-limit");
-                });
+            .run(document -> {
+              document.changeSettings("options", Map.of("batch-limit", "5"));
+              document.replaceOverride(Kind.CLUSTER_OPTION, "", "batch-limit");
+            });
     assertTrue(result.isApplied());
     assertEquals(1, store.removedOverrides.size());
   }

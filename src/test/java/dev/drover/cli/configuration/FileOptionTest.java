@@ -29,10 +29,10 @@ class FileOptionTest {
         Files.writeString(
             folder.resolve("cluster.yaml"),
             """
-        options: {stonith-enabled: false, batch-limit: 3}
-        nodes: [a, b]
-        resources: [{primitive: web, agent: "systemd:web"}]
-        """);
+            options: {stonith-enabled: false, batch-limit: 3}
+            nodes: [a, b]
+            resources: [{primitive: web, agent: "systemd:web"}]
+            """);
     String site = "--site=" + folder.resolve("no-site.yaml");
     String[] words = command.replace("FILE", file.toString()).replace("SITE", site).split(" ", -1);
     assertThat(Drover.run(new PrintWriter(out), new PrintWriter(err), words))

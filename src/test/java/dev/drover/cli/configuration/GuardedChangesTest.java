@@ -51,14 +51,14 @@ class GuardedChangesTest {
   private static final String DATABASE =
       WEB
           + """
-        - clone: db-clone
-          options: {promotable: true}
-          of: {primitive: db, agent: "ocf:test:roles"}
-      constraints:
-        - {locate: db-clone, on: a, role: Promoted, score: 900}
-        - {locate: db-clone, on: b, role: Promoted, score: 50}
-        - {colocate: web, with: db-clone, with-role: Promoted, score: INFINITY}
-      """;
+            - clone: db-clone
+              options: {promotable: true}
+              of: {primitive: db, agent: "ocf:test:roles"}
+          constraints:
+            - {locate: db-clone, on: a, role: Promoted, score: 900}
+            - {locate: db-clone, on: b, role: Promoted, score: 50}
+            - {colocate: web, with: db-clone, with-role: Promoted, score: INFINITY}
+          """;
   static final String AGENT_WITH_ROLES =
       """
       #!/bin/sh
@@ -159,11 +159,10 @@ class GuardedChangesTest {
   @Test
   void changeIsJudgedAgainIfTheBackupIsLostMeanwhile() throws Exception {
     Result result =
-        standbyInterruptedBy(
-            () -> {
-              cluster.simulation().machine("b").powerOff();
-              var unused = cluster.simulation().time.runUntil(() -> false, Duration.ofSeconds(30));
-            });
+        standbyInterruptedBy(() -> {
+          cluster.simulation().machine("b").powerOff();
+          var unused = cluster.simulation().time.runUntil(() -> false, Duration.ofSeconds(30));
+        });
     assertThat(result.message()).contains("nothing was changed", "web would be down");
   }
 

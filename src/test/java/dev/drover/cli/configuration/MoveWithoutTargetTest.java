@@ -33,11 +33,11 @@ class MoveWithoutTargetTest extends SignerAndWebCluster {
     TestScripts.write(folder, "ocf/resource.d/test/roles", GuardedChangesTest.AGENT_WITH_ROLES);
     String database =
         """
-   - {clone: db-clone, options: {promotable: true}, of: {primitive: db, agent: "ocf:test:roles"}}
- constraints:
-   - {locate: db-clone, on: a, role: Promoted, score: 50}
-   - {locate: db-clone, on: b, role: Promoted, score: 50}
- """;
+          - {clone: db-clone, options: {promotable: true}, of: {primitive: db, agent: "ocf:test:roles"}}
+        constraints:
+          - {locate: db-clone, on: a, role: Promoted, score: 50}
+          - {locate: db-clone, on: b, role: Promoted, score: 50}
+        """;
     expect(0, apply(FILE + database) + " --force --wait=1min");
     String next = expect(0, "status").contains("Promoted: [ a ]") ? "b" : "a";
     expect(0, "resource move db-clone --promoted --wait=1min");

@@ -15,17 +15,16 @@ class PacemakerArgumentsTest {
     for (String suggestion : PcsAlternatives.TABLE.values()) {
       Arrays.stream(suggestion.split("`"))
           .filter(part -> part.startsWith("drover "))
-          .forEach(
-              command -> {
-                CommandLine current = drover;
-                for (String word : command.split(" ")) {
-                  if (current.getSubcommands().containsKey(word)) {
-                    current = current.getSubcommands().get(word);
-                  }
-                }
-                assertFalse(
-                    current.getParent() == null || !current.getSubcommands().isEmpty(), command);
-              });
+          .forEach(command -> {
+            CommandLine current = drover;
+            for (String word : command.split(" ")) {
+              if (current.getSubcommands().containsKey(word)) {
+                current = current.getSubcommands().get(word);
+              }
+            }
+            assertFalse(
+                current.getParent() == null || !current.getSubcommands().isEmpty(), command);
+          });
     }
   }
 }

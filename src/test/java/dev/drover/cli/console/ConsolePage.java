@@ -55,7 +55,8 @@ public final class ConsolePage implements AutoCloseable {
             }
           };
           check();
-        })"""
+        })\
+        """
             .formatted(TIMEOUT_MS, find(selector, text), new TextNode(text)));
   }
 

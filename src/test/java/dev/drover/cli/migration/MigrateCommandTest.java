@@ -303,10 +303,10 @@ class MigrateCommandTest {
             .replace(
                 "<!-- resources -->",
                 """
-            <primitive id="power" class="stonith" type="fence_test">
-             <instance_attributes id="p"><nvpair id="p1" name="pcmk_host_list" value="a b"/></instance_attributes>
-            </primitive>
-            """);
+                <primitive id="power" class="stonith" type="fence_test">
+                 <instance_attributes id="p"><nvpair id="p1" name="pcmk_host_list" value="a b"/></instance_attributes>
+                </primitive>
+                """);
     String nodes = NODE_A + "node {;ring0_addr: b;}";
     String device = "device {;net {;host: q;};}";
     assertThat(prepare(fenced, nodes, device, "--dry-run --witness w=other"))

@@ -79,13 +79,13 @@ class ExploreCommandTest {
         write(
             "story.yaml",
             """
-        scenario: story
-        cluster: pair.yaml
-        always: [{stopped: signer}]
-        steps:
-          - then: {runs: signer, on: a}
-          - when: {reports: {node: a, name: unrelated, value: 1}}
-        """);
+            scenario: story
+            cluster: pair.yaml
+            always: [{stopped: signer}]
+            steps:
+              - then: {runs: signer, on: a}
+              - when: {reports: {node: a, name: unrelated, value: 1}}
+            """);
 
     assertThat(explore(scenario, "--invariants", invariants.toString(), "--max-sequences=2"))
         .startsWith("1\n")

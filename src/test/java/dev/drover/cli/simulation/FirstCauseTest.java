@@ -26,35 +26,35 @@ class FirstCauseTest {
       quoteCharacter = '~',
       textBlock =
           """
-      why db @moved-role.yaml | db is promoted on node2: an operator moved the promoted role to node2. | check the replication
-      why web @on-fail.feature | `on-fail: fence` prevents its restart: fencing is disabled | stonith
-      why web @no-quorum.feature | * first bring back node1 or another voter | stonith confirm
-      why address @proxy-dies.feature | it moved there at 0:00:15, after haproxy failed on node1 | colocated
-      simulate --timeline @proxy-dies.feature | 0:00:15 start address node2 it moves from node1, because haproxy failed on node1 | a running instance
-      why address @proxy-dies.feature --at 1 | it started there, because the scores were equal and node1 comes first by name | highest
-      simulate --timeline @split.feature | Still running on node1, but as node2 sees it: | Not Running
-      why web @follows-a-move.yaml | after an operator moved db from node1 | colocated
-      why node1 @drained.feature --rules @drain | node1 is in standby because of the rule "A node on which a service failed is drained" | attribute set
-      why validator scenarios/ethereum-validator/client-outlasts-its-beacon-node.yaml | beacon is banned: it failed 2 times on pcmk1 | execution cannot
-      why signer scenarios/role-commands/another-signer-is-detected.yaml | after a failure on ash | (ok)
-      why new scenarios/migration/competes-with-a-start.yaml | new needs the capacity of old, which may stop only after new has started | cannot run
-      why small scenarios/placement/large-resource-first.yaml | a lacks capacity | already
-      simulate --timeline scenarios/guests/connected-guest-moves-live.yaml | migrate from machine b it moves from a | may run only once
-      simulate --timeline scenarios/clones/fewer-than-clone-min.yaml | stop web a dbs must start first with at least | stop web a no more
-      simulate --timeline scenarios/tickets/fence-the-promoted.yaml | ticket was revoked | deadman
-      simulate --timeline scenarios/fencing/priority-delay.yaml | fence a as b sees it, a does not answer | peer is
-      simulate --timeline scenarios/migration/target-is-lost-before-arrival.yaml | stop vm a it moves to c, because a is in standby | the fencing of b
-      why after scenarios/groups/blocked-member-of-an-instance.yaml | because of the start of second:1 on b | first
-      why web @unhealthy.feature | $ drover node attribute n1 '#health-disk=' | attribute unset
-      simulate --timeline @mail.feature:17 | its probe on mx2 failed | monitor
-      simulate --timeline @mail.feature:20 | it moves to mx2, because postfix cannot run on mx1 | cannot follow
-      simulate --timeline @mail.feature:26 | it moves to mx2, because of an operator's move | by a command
-      simulate --timeline @mail.feature:26 | mx1 leaves standby | gets
-      why disk @mail.feature:33 | disk runs on mx1: it has been there since | runs on mx1: mx2
-      simulate --timeline scenarios/promotion/demotion-fails-and-blocks.yaml | (its demotion has failed) | its stop
-      explore @three-members.yaml | n1 has to be fenced first, because it does not answer | peer is
-      explore --output-as=json @three-members.yaml | because peer is no longer part of the cluster | because it does not answer
-      """)
+          why db @moved-role.yaml | db is promoted on node2: an operator moved the promoted role to node2. | check the replication
+          why web @on-fail.feature | `on-fail: fence` prevents its restart: fencing is disabled | stonith
+          why web @no-quorum.feature | * first bring back node1 or another voter | stonith confirm
+          why address @proxy-dies.feature | it moved there at 0:00:15, after haproxy failed on node1 | colocated
+          simulate --timeline @proxy-dies.feature | 0:00:15 start address node2 it moves from node1, because haproxy failed on node1 | a running instance
+          why address @proxy-dies.feature --at 1 | it started there, because the scores were equal and node1 comes first by name | highest
+          simulate --timeline @split.feature | Still running on node1, but as node2 sees it: | Not Running
+          why web @follows-a-move.yaml | after an operator moved db from node1 | colocated
+          why node1 @drained.feature --rules @drain | node1 is in standby because of the rule "A node on which a service failed is drained" | attribute set
+          why validator scenarios/ethereum-validator/client-outlasts-its-beacon-node.yaml | beacon is banned: it failed 2 times on pcmk1 | execution cannot
+          why signer scenarios/role-commands/another-signer-is-detected.yaml | after a failure on ash | (ok)
+          why new scenarios/migration/competes-with-a-start.yaml | new needs the capacity of old, which may stop only after new has started | cannot run
+          why small scenarios/placement/large-resource-first.yaml | a lacks capacity | already
+          simulate --timeline scenarios/guests/connected-guest-moves-live.yaml | migrate from machine b it moves from a | may run only once
+          simulate --timeline scenarios/clones/fewer-than-clone-min.yaml | stop web a dbs must start first with at least | stop web a no more
+          simulate --timeline scenarios/tickets/fence-the-promoted.yaml | ticket was revoked | deadman
+          simulate --timeline scenarios/fencing/priority-delay.yaml | fence a as b sees it, a does not answer | peer is
+          simulate --timeline scenarios/migration/target-is-lost-before-arrival.yaml | stop vm a it moves to c, because a is in standby | the fencing of b
+          why after scenarios/groups/blocked-member-of-an-instance.yaml | because of the start of second:1 on b | first
+          why web @unhealthy.feature | $ drover node attribute n1 '#health-disk=' | attribute unset
+          simulate --timeline @mail.feature:17 | its probe on mx2 failed | monitor
+          simulate --timeline @mail.feature:20 | it moves to mx2, because postfix cannot run on mx1 | cannot follow
+          simulate --timeline @mail.feature:26 | it moves to mx2, because of an operator's move | by a command
+          simulate --timeline @mail.feature:26 | mx1 leaves standby | gets
+          why disk @mail.feature:33 | disk runs on mx1: it has been there since | runs on mx1: mx2
+          simulate --timeline scenarios/promotion/demotion-fails-and-blocks.yaml | (its demotion has failed) | its stop
+          explore @three-members.yaml | n1 has to be fenced first, because it does not answer | peer is
+          explore --output-as=json @three-members.yaml | because peer is no longer part of the cluster | because it does not answer
+          """)
   void namesTheCause(String command, String cause, String misleading) {
     assertThat(run(command.replace("@", INPUTS))).contains(cause).doesNotContain(misleading);
   }
@@ -91,23 +91,23 @@ class FirstCauseTest {
       delimiter = '|',
       textBlock =
           """
-      fence node1 | peer is no longer part of the cluster
-      fence node1 | node1 does not answer
-      start validator on node2 | a completed handover
-      start validator on node2 | it moves from node1
-      stop follower on node2 | they cannot share a node
-      """)
+          fence node1 | peer is no longer part of the cluster
+          fence node1 | node1 does not answer
+          start validator on node2 | a completed handover
+          start validator on node2 | it moves from node1
+          stop follower on node2 | they cannot share a node
+          """)
   void formerAndPresentReasonsPassAStrictTest(String action, String reason) throws IOException {
     Path feature =
         Files.writeString(
             folder.resolve("reason.feature"),
             """
-        Feature: Reasons
-          Scenario: The active machine fails
-            Given the cluster in "%s"
-            When node "node1" loses power
-            Then the reason for "%s" contains "%s"
-        """
+            Feature: Reasons
+              Scenario: The active machine fails
+                Given the cluster in "%s"
+                When node "node1" loses power
+                Then the reason for "%s" contains "%s"
+            """
                 .formatted(
                     Path.of("scenarios/validator/cluster.yaml").toAbsolutePath(), action, reason));
 
@@ -151,13 +151,13 @@ class FirstCauseTest {
         Files.writeString(
             folder.resolve("pair.yaml"),
             """
-        nodes: [node1, node2]
-        witnesses: []
-        options: {fencing-enabled: false, no-quorum-policy: ignore}
-        resources:
-          - {primitive: address, agent: "ocf:heartbeat:IPaddr2", parameters: {ip: 192.0.2.10}}
-          - {clone: servers, of: {primitive: server, agent: "systemd:%s"}}
-        """
+            nodes: [node1, node2]
+            witnesses: []
+            options: {fencing-enabled: false, no-quorum-policy: ignore}
+            resources:
+              - {primitive: address, agent: "ocf:heartbeat:IPaddr2", parameters: {ip: 192.0.2.10}}
+              - {clone: servers, of: {primitive: server, agent: "systemd:%s"}}
+            """
                 .formatted(unit));
 
     String report = run("cluster verify " + file);

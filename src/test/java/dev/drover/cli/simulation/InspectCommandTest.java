@@ -105,12 +105,12 @@ class InspectCommandTest {
       delimiter = '|',
       textBlock =
           """
-      Hot       | false  line 16: NodeAttribute(  | fails decimal > 80, because decimal = 40.0
-      Crowded   | false  line 23: accumulate(    | fails $count > 5, because $count = 1
-      Idle      | Facts that must not exist:     | Active: {resource: db, node: a,
-      Too early | false  line 43: Placed()       | The stage 3-score sees no fact of the type Placed
-      Warm      | match with $n = a              | concludes Warm: {node: a}
-      """)
+          Hot       | false  line 16: NodeAttribute(  | fails decimal > 80, because decimal = 40.0
+          Crowded   | false  line 23: accumulate(    | fails $count > 5, because $count = 1
+          Idle      | Facts that must not exist:     | Active: {resource: db, node: a,
+          Too early | false  line 43: Placed()       | The stage 3-score sees no fact of the type Placed
+          Warm      | match with $n = a              | concludes Warm: {node: a}
+          """)
   void explainsARule(String rule, String condition, String detail) {
     assertThat(inspect("rule", rule).out()).contains("Step 3: nothing happens", condition, detail);
   }

@@ -52,10 +52,8 @@ class PrivateOutputTest {
     PrintWriter writer = new PrintWriter(printed);
     String[] words =
         Stream.of(command.split(" "))
-            .map(
-                word ->
-                    word.replaceFirst("^IN", folder.toString())
-                        .replaceFirst("^OUT", output.toString()))
+            .map(word ->
+                word.replaceFirst("^IN", folder.toString()).replaceFirst("^OUT", output.toString()))
             .toArray(String[]::new);
 
     Drover.run(writer, writer, words);

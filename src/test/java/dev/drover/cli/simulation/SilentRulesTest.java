@@ -43,11 +43,11 @@ class SilentRulesTest {
       delimiter = '|',
       textBlock =
           """
-      fence  | a restart             | start db
-      stop   | stopping the resource | stop db
-      block  | blocking the resource | db dies
-      ignore | ignoring the failure  | db dies
-      """)
+          fence  | a restart             | start db
+          stop   | stopping the resource | stop db
+          block  | blocking the resource | db dies
+          ignore | ignoring the failure  | db dies
+          """)
   void failureWithoutResponseGetsAFallback(String onFail, String fallback, String lastAction)
       throws IOException {
     Path scenario =

@@ -134,15 +134,14 @@ class SimulatedPostgresqlTest {
     assertThat(exploration.withMaxDowntime(Duration.ofMinutes(10)).result())
         .isEqualTo(Exploration.Result.PASSED);
     assertThat(exploration.outages().lasting())
-        .anySatisfy(
-            group -> {
-              assertThat(group.faults().get(0)).contains("a loses power during");
-              assertThat(group.outage().cause())
-                  .isEqualTo(
-                      "b is marked as not eligible, because it may lack data of a, so db is not promoted there, although it runs");
-              assertThat(group.outage().remedy())
-                  .contains("bring a back", "`drover resource accept-data db b`");
-            });
+        .anySatisfy(group -> {
+          assertThat(group.faults().get(0)).contains("a loses power during");
+          assertThat(group.outage().cause())
+              .isEqualTo(
+                  "b is marked as not eligible, because it may lack data of a, so db is not promoted there, although it runs");
+          assertThat(group.outage().remedy())
+              .contains("bring a back", "`drover resource accept-data db b`");
+        });
   }
 
   @ParameterizedTest

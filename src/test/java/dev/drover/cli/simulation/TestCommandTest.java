@@ -78,23 +78,23 @@ class TestCommandTest {
         Files.writeString(
             folder.resolve("web.feature"),
             """
-        Feature: f
-          Background:
-            Given the cluster in "cluster.yaml"
-          Scenario: promoted
-            When attribute "master-db" of node "a" is set to "10"
-            And attribute "master-db" of node "b" is set to "10"
-            Then "db" is promoted on "a"
-            When "db" is switched over to "b"
-            Then "db" is promoted on "b"
-            And "db" was not stopped
-            # A constraint that was left would outweigh this score.
-            When attribute "master-db" of node "a" is set to "1000"
-            Then "db" is promoted on "a"
-          Scenario: everywhere
-            When "webs" is switched over to "b"
-            Then "web" runs on "a", "b"
-        """);
+            Feature: f
+              Background:
+                Given the cluster in "cluster.yaml"
+              Scenario: promoted
+                When attribute "master-db" of node "a" is set to "10"
+                And attribute "master-db" of node "b" is set to "10"
+                Then "db" is promoted on "a"
+                When "db" is switched over to "b"
+                Then "db" is promoted on "b"
+                And "db" was not stopped
+                # A constraint that was left would outweigh this score.
+                When attribute "master-db" of node "a" is set to "1000"
+                Then "db" is promoted on "a"
+              Scenario: everywhere
+                When "webs" is switched over to "b"
+                Then "web" runs on "a", "b"
+            """);
 
     assertThat(run("test", feature.toString()))
         .contains(

@@ -33,16 +33,15 @@ class TestWatchTest {
         "{scenario: start, cluster: ../cluster.txt, steps: [{then: {runs: web, on: a}}]}");
     PrintWriter writer = new PrintWriter(output);
     Thread watch =
-        new Thread(
-            () ->
-                Drover.run(
-                    writer,
-                    writer,
-                    "test",
-                    "--watch",
-                    folder + "/tests",
-                    "--rules",
-                    folder + "/policy"));
+        new Thread(() ->
+            Drover.run(
+                writer,
+                writer,
+                "test",
+                "--watch",
+                folder + "/tests",
+                "--rules",
+                folder + "/policy"));
     watch.start();
     try {
       assertThat(nextReport()).contains("1 scenario passed");

@@ -64,11 +64,10 @@ class TimelineOptionTest {
 
     assertThat(steps)
         .isNotEmpty()
-        .allSatisfy(
-            step ->
-                assertThat(step.get("decisions"))
-                    .map(decision -> decision.get("at"))
-                    .contains(step.get("ended")));
+        .allSatisfy(step ->
+            assertThat(step.get("decisions"))
+                .map(decision -> decision.get("at"))
+                .contains(step.get("ended")));
   }
 
   @ParameterizedTest
@@ -200,14 +199,14 @@ class TimelineOptionTest {
         Files.writeString(
             folder.resolve("web.feature"),
             """
-        Feature: f
-          Background:
-            Given the cluster in "cluster.yaml"
-          Scenario: right
-            Then "web" runs on "a"
-          Scenario: wrong
-            Then "db" runs on "a"
-        """);
+            Feature: f
+              Background:
+                Given the cluster in "cluster.yaml"
+              Scenario: right
+                Then "web" runs on "a"
+              Scenario: wrong
+                Then "db" runs on "a"
+            """);
     assertThat(onTerminal(feature.toString()))
         .containsSubsequence(
             "web 0 s, db never ran", "1 of 1", "FAILED: db runs on a", "0 of 1", "exit 1")

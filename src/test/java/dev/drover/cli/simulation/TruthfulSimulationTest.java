@@ -57,13 +57,13 @@ class TruthfulSimulationTest {
       delimiter = '|',
       textBlock =
           """
-      node-timeout: 1min | {when: [{loses-power: a}], then: [{happens: start web, within: 30s}]} | `node-timeout` of
-      node-timeout: 1min | {when: [{loses-power: a}], then: [{happens: start web, within: 70s}]} |
-      node-timeout: 1min | {when: [{loses-power: a}, {time-passes: 10s}]} | `node-timeout` of
-      priority-fencing-delay: 20s | {when: [{stops-answering: a}, {time-passes: 5s}, {answers-again: a}]} | instead of 5
-      priority-fencing-delay: 20s | {when: [{loses-power: a}, {time-passes: 1min}, {comes-up: a}]} |
-      priority-fencing-delay: 20s, priority-fencing-power-check: true | {when: [{stops-answering: a}, {during: {action: fence a, event: {loses-power: a}}}]} | whole fencing delay
-      """)
+          node-timeout: 1min | {when: [{loses-power: a}], then: [{happens: start web, within: 30s}]} | `node-timeout` of
+          node-timeout: 1min | {when: [{loses-power: a}], then: [{happens: start web, within: 70s}]} |
+          node-timeout: 1min | {when: [{loses-power: a}, {time-passes: 10s}]} | `node-timeout` of
+          priority-fencing-delay: 20s | {when: [{stops-answering: a}, {time-passes: 5s}, {answers-again: a}]} | instead of 5
+          priority-fencing-delay: 20s | {when: [{loses-power: a}, {time-passes: 1min}, {comes-up: a}]} |
+          priority-fencing-delay: 20s, priority-fencing-power-check: true | {when: [{stops-answering: a}, {during: {action: fence a, event: {loses-power: a}}}]} | whole fencing delay
+          """)
   void warnsOfTimesThatItDoesNotKeep(String options, String step, @Nullable String warning)
       throws IOException {
     String text = output(PAIR.formatted(options, step), "test");

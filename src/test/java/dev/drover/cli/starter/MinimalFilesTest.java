@@ -44,9 +44,8 @@ class MinimalFilesTest {
 
   static Stream<Arguments> clusters() {
     return Stream.of("unit", "compose", "disk", "clone")
-        .flatMap(
-            starter ->
-                Stream.of("[]", "[arbiter]").map(witnesses -> Arguments.of(starter, witnesses)));
+        .flatMap(starter ->
+            Stream.of("[]", "[arbiter]").map(witnesses -> Arguments.of(starter, witnesses)));
   }
 
   @ParameterizedTest

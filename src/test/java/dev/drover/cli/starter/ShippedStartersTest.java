@@ -23,13 +23,13 @@ class ShippedStartersTest {
       delimiter = '|',
       textBlock =
           """
-      haproxy | proxy --cluster proxy --node node1,node2 --address 192.0.2.10/24 --check-url http://127.0.0.1:8404/up
-      ethereum-validator | ethereum --cluster ethereum-validator --node pcmk1,pcmk2 \
-        --watermark-program /usr/local/bin/write-watermark \
-        --fence pcmk1=fence_ipmilan,ip=192.0.2.201 --fence pcmk2=fence_ipmilan,ip=192.0.2.202
-      postgresql-pair | postgresql --cluster postgresql --node node1,node2 --major-version 15 --address 10.90.0.100/24 --replication synchronous \
-        --fence node1=fence_ipmilan,ip=10.90.0.201 --fence node2=fence_ipmilan,ip=10.90.0.202
-      """)
+          haproxy | proxy --cluster proxy --node node1,node2 --address 192.0.2.10/24 --check-url http://127.0.0.1:8404/up
+          ethereum-validator | ethereum --cluster ethereum-validator --node pcmk1,pcmk2 \
+            --watermark-program /usr/local/bin/write-watermark \
+            --fence pcmk1=fence_ipmilan,ip=192.0.2.201 --fence pcmk2=fence_ipmilan,ip=192.0.2.202
+          postgresql-pair | postgresql --cluster postgresql --node node1,node2 --major-version 15 --address 10.90.0.100/24 --replication synchronous \
+            --fence node1=fence_ipmilan,ip=10.90.0.201 --fence node2=fence_ipmilan,ip=10.90.0.202
+          """)
   void exampleIsAStarter(String example, String arguments) throws IOException {
     assertGenerated(Path.of("scenarios", example, "cluster.yaml"), arguments);
   }

@@ -40,59 +40,59 @@ class StarterCommandTest {
       delimiter = '|',
       textBlock =
           """
-      ICON --node a                                        | expected two nodes
-      ICON PAIR --node c --witness d                       | expected two nodes
-      ICON PAIR --witness A                                | `A` twice
-      ICON --node a,b:c                                    | expected a name
-      ICON --node a,b                                      | no fencing device for `a`
-      ICON PAIR --node c                                   | no fencing device for `c`
-      ICON PAIR --ipmi c=admin@192.0.2.203                 | found `c`, expected a name of `--node`
-      ICON PAIR --ipmi a=admin:hunter22@192.0.2.203        | without a password
-      ICON PAIR --ipmi a=admin@192.0.2.333                 | expected NODE=USER@HOST
-      ICON PAIR --fence a=fence_apc,password=hunter22      | --ask-passwords
-      ICON PAIR --fence a=../fence_apc,password=hunter22   | expected NODE=AGENT
-      ICON PAIR --fence a=fence_apc,plug                   | `plug` without a value
-      ICON PAIR --fence a=fence_apc,plug=1,plug=2          | `plug` twice
-      ICON PAIR --fence a=fence_apc,level=0                | the level `0`
-      ICON PAIR --fence a=fence_apc,pcmk_host_list=b       | no further targets
-      ICON PAIR --ipmi a=admin@192.0.2.203:6230            | found a port
-      ICON PAIR --ipmi a=admin@192.0.2.203:hunter22        | without a password
-      ICON PAIR --ipmi a=admin@[2001:db8::3]:6230          | found brackets
-      ICON PAIR --fence a=fence_apc,ip=192.0.2.9,username=u | found no `plug`
-      ICON PAIR --fence a=fence_pve,ip=192.0.2.9,pve_node=h | the number of a virtual machine
-      ICON PAIR --fence a=fence_heuristics_ping,level=2    | alone in a fencing level of `a`
-      ICON PAIR --fence a=fence_crosslink --force          | alone in a fencing level of `a`
-      ICON --node a,b --fence a=fence_heuristics_ping      | alone in a fencing level of `a`
-      ICON --node a,b --watchdog                           | add `--witness NAME`
-      ICON PAIR --interface eth0                           | also `--address`
-      SERVICE --interface eth0:1                           | a network interface
-      SERVICE --disk nas:/git --mount-point /srv           | `--fstype nfs`
-      SERVICE --disk sdb --mount-point /srv                | /dev/disk/by-label/data
-      proxy --node a,b --address 192.0.2.10/24 --check-url http://192.0.2.10/up | [check-asks-floating-address]
-      ICON PAIR --node c --ipmi c=admin@192.0.2.201        | [fencing-same-target]
-      ICON PAIR --address 192.0.2.201/24                   | [address-of-fencing-device]
-      ICON PAIR --address 192.0.2.10                       | prefix length
-      ICON PAIR --address 192.0.2.10/33                    | prefix length
-      ICON PAIR --unit follower.service                    | the unit `follower` twice
-      ICON PAIR --unit chain.target                        | a systemd service
-      icon PAIR DATA --validator-address hunter22          | `hx` and 40 hexadecimal digits
-      icon PAIR DATA                                       | found no `--validator-address`
-      icon PAIR DATA --follower-key-file /follower.json    | found no `--validator-address`
-      cometbft PAIR DATA --validator-address DIGITS        | found no `--follower-key-file`
-      ICON PAIR --remote-signer                            | expected neither `--validator-address`
-      icon PAIR --remote-signer                            | --data-directory
-      cometbft PAIR --remote-signer --data-directory data  | an absolute path
-      cometbft PAIR DATA --remote-signer --rpc-port 0      | a port from 1
-      ethereum PAIR --force                                | found no `--watermark-program`
-      ethereum PAIR --watermark-program write-watermark    | an absolute path
-      ethereum PAIR --genesis-time 1606824023000           | in seconds
-      proxy --node a,b --witness c --address 192.0.2.10/24 | no fencing device for `a`
-      service PAIR --unit signer --address 192.0.2.10/24   | [signer-without-handover]
-      SERVICE --disk /dev/sdb                              | both `--disk` and `--mount-point`
-      SERVICE --disk /dev/sdb --mount-point srv            | an absolute path
-      SERVICE --check-url 127.0.0.1:80                     | a URL such as
-      SERVICE --check-url http://me:hunter22@127.0.0.1/    | a secret in `--check-url`
-      """)
+          ICON --node a                                        | expected two nodes
+          ICON PAIR --node c --witness d                       | expected two nodes
+          ICON PAIR --witness A                                | `A` twice
+          ICON --node a,b:c                                    | expected a name
+          ICON --node a,b                                      | no fencing device for `a`
+          ICON PAIR --node c                                   | no fencing device for `c`
+          ICON PAIR --ipmi c=admin@192.0.2.203                 | found `c`, expected a name of `--node`
+          ICON PAIR --ipmi a=admin:hunter22@192.0.2.203        | without a password
+          ICON PAIR --ipmi a=admin@192.0.2.333                 | expected NODE=USER@HOST
+          ICON PAIR --fence a=fence_apc,password=hunter22      | --ask-passwords
+          ICON PAIR --fence a=../fence_apc,password=hunter22   | expected NODE=AGENT
+          ICON PAIR --fence a=fence_apc,plug                   | `plug` without a value
+          ICON PAIR --fence a=fence_apc,plug=1,plug=2          | `plug` twice
+          ICON PAIR --fence a=fence_apc,level=0                | the level `0`
+          ICON PAIR --fence a=fence_apc,pcmk_host_list=b       | no further targets
+          ICON PAIR --ipmi a=admin@192.0.2.203:6230            | found a port
+          ICON PAIR --ipmi a=admin@192.0.2.203:hunter22        | without a password
+          ICON PAIR --ipmi a=admin@[2001:db8::3]:6230          | found brackets
+          ICON PAIR --fence a=fence_apc,ip=192.0.2.9,username=u | found no `plug`
+          ICON PAIR --fence a=fence_pve,ip=192.0.2.9,pve_node=h | the number of a virtual machine
+          ICON PAIR --fence a=fence_heuristics_ping,level=2    | alone in a fencing level of `a`
+          ICON PAIR --fence a=fence_crosslink --force          | alone in a fencing level of `a`
+          ICON --node a,b --fence a=fence_heuristics_ping      | alone in a fencing level of `a`
+          ICON --node a,b --watchdog                           | add `--witness NAME`
+          ICON PAIR --interface eth0                           | also `--address`
+          SERVICE --interface eth0:1                           | a network interface
+          SERVICE --disk nas:/git --mount-point /srv           | `--fstype nfs`
+          SERVICE --disk sdb --mount-point /srv                | /dev/disk/by-label/data
+          proxy --node a,b --address 192.0.2.10/24 --check-url http://192.0.2.10/up | [check-asks-floating-address]
+          ICON PAIR --node c --ipmi c=admin@192.0.2.201        | [fencing-same-target]
+          ICON PAIR --address 192.0.2.201/24                   | [address-of-fencing-device]
+          ICON PAIR --address 192.0.2.10                       | prefix length
+          ICON PAIR --address 192.0.2.10/33                    | prefix length
+          ICON PAIR --unit follower.service                    | the unit `follower` twice
+          ICON PAIR --unit chain.target                        | a systemd service
+          icon PAIR DATA --validator-address hunter22          | `hx` and 40 hexadecimal digits
+          icon PAIR DATA                                       | found no `--validator-address`
+          icon PAIR DATA --follower-key-file /follower.json    | found no `--validator-address`
+          cometbft PAIR DATA --validator-address DIGITS        | found no `--follower-key-file`
+          ICON PAIR --remote-signer                            | expected neither `--validator-address`
+          icon PAIR --remote-signer                            | --data-directory
+          cometbft PAIR --remote-signer --data-directory data  | an absolute path
+          cometbft PAIR DATA --remote-signer --rpc-port 0      | a port from 1
+          ethereum PAIR --force                                | found no `--watermark-program`
+          ethereum PAIR --watermark-program write-watermark    | an absolute path
+          ethereum PAIR --genesis-time 1606824023000           | in seconds
+          proxy --node a,b --witness c --address 192.0.2.10/24 | no fencing device for `a`
+          service PAIR --unit signer --address 192.0.2.10/24   | [signer-without-handover]
+          SERVICE --disk /dev/sdb                              | both `--disk` and `--mount-point`
+          SERVICE --disk /dev/sdb --mount-point srv            | an absolute path
+          SERVICE --check-url 127.0.0.1:80                     | a URL such as
+          SERVICE --check-url http://me:hunter22@127.0.0.1/    | a secret in `--check-url`
+          """)
   void badOptionsWriteNothing(String arguments, String cause) {
     String expanded =
         arguments
@@ -183,12 +183,12 @@ class StarterCommandTest {
       delimiter = '|',
       textBlock =
           """
-      --disk UUID=3e6b-e9de --mount-point /srv             | device: /dev/disk/by-uuid/3e6b-e9de
-      --disk nas:/git --mount-point /srv --fstype nfs      | nas:/git
-      --interface eth0                                     | nic: eth0
-      --witness c --watchdog                               | {node: a, level: 2, devices: [watchdog]}
-      --fence a=fence_pve,ip=192.0.2.9,pve_node=h,plug=101 | secrets/fence2-a.password
-      """)
+          --disk UUID=3e6b-e9de --mount-point /srv             | device: /dev/disk/by-uuid/3e6b-e9de
+          --disk nas:/git --mount-point /srv --fstype nfs      | nas:/git
+          --interface eth0                                     | nic: eth0
+          --witness c --watchdog                               | {node: a, level: 2, devices: [watchdog]}
+          --fence a=fence_pve,ip=192.0.2.9,pve_node=h,plug=101 | secrets/fence2-a.password
+          """)
   void optionsReachTheFile(String options, String text) {
     init(SERVICE + " " + options).expect(0);
 
@@ -200,11 +200,11 @@ class StarterCommandTest {
       delimiter = '|',
       textBlock =
           """
-      --unit nginx --address 192.0.2.10/24 | x-drover-answers-at: http://192.0.2.10:80/
-      --unit nginx | nginx -t
-      --unit web --address 192.0.2.10/24 --check-url http://localhost:3000/up | at: http://192.0.2.10:3000/up
-      --unit web --address 2001:db8::10/64 --check-url https://localhost/up | [2001:db8::10]:443
-      """)
+          --unit nginx --address 192.0.2.10/24 | x-drover-answers-at: http://192.0.2.10:80/
+          --unit nginx | nginx -t
+          --unit web --address 192.0.2.10/24 --check-url http://localhost:3000/up | at: http://192.0.2.10:3000/up
+          --unit web --address 2001:db8::10/64 --check-url https://localhost/up | [2001:db8::10]:443
+          """)
   void serviceIsExaminedAndAskedWhereThatIsKnown(String options, String text) {
     init("service " + options + PAIR).expect(0);
 

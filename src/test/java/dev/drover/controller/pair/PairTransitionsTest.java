@@ -24,11 +24,10 @@ class PairTransitionsTest {
             .map(MatchResult::group)
             .toList();
     List<String> permitted = new ArrayList<>();
-    PairTransitions.SUCCESSORS.forEach(
-        (from, successors) ->
-            successors.stream()
-                .filter(to -> to != from)
-                .forEach(to -> permitted.add(from.getSimpleName() + " --> " + to.getSimpleName())));
+    PairTransitions.SUCCESSORS.forEach((from, successors) ->
+        successors.stream()
+            .filter(to -> to != from)
+            .forEach(to -> permitted.add(from.getSimpleName() + " --> " + to.getSimpleName())));
 
     assertThat(drawn).hasSameElementsAs(permitted);
     assertThat(PairTransitions.SUCCESSORS).hasSameSizeAs(PairState.class.getPermittedSubclasses());
@@ -36,10 +35,8 @@ class PairTransitionsTest {
 
   @Test
   void supersededMemberCannotReturnToItsOwnLog() {
-    assertThatThrownBy(
-            () ->
-                PairTransitions.requirePermitted(
-                    new PairState.Superseded(), new PairState.Together()))
+    assertThatThrownBy(() ->
+            PairTransitions.requirePermitted(new PairState.Superseded(), new PairState.Together()))
         .hasMessageContaining("cannot change from Superseded");
   }
 }

@@ -90,9 +90,8 @@ class HandoverEnforcerTest {
 
   private void reportAt(int second, String node, int blockSecond) {
     fixture.now = at(second);
-    change(
-        status ->
-            status.node(node).attributes().put("block-time", "" + at(blockSecond).toEpochMilli()));
+    change(status ->
+        status.node(node).attributes().put("block-time", "" + at(blockSecond).toEpochMilli()));
   }
 
   private void setStandby(String node, boolean isOn) {
@@ -386,10 +385,8 @@ class HandoverEnforcerTest {
   }
 
   private void detectOtherSigner(String name) {
-    change(
-        status ->
-            status.updateMemory(
-                new SignerConflict(name, "node1", fixture.now.toEpochMilli())::addTo));
+    change(status ->
+        status.updateMemory(new SignerConflict(name, "node1", fixture.now.toEpochMilli())::addTo));
   }
 
   private static PlannedOperation operation(Task task, String resource, String node) {
@@ -461,13 +458,13 @@ class HandoverEnforcerTest {
   void signerIsNotPromotedWithoutQuorum() throws Exception {
     String file =
         """
-    cluster: validator
-    nodes: [node1, node2]
-    resources:
-      - clone: peers
-        options: {promotable: true, x-drover-handover-margin: 5s}
-        of: {primitive: peer, agent: "ocf:heartbeat:Stateful"}
-    """;
+        cluster: validator
+        nodes: [node1, node2]
+        resources:
+          - clone: peers
+            options: {promotable: true, x-drover-handover-margin: 5s}
+            of: {primitive: peer, agent: "ocf:heartbeat:Stateful"}
+        """;
     ClusterState state =
         new ClusterState(
             ClusterFileReader.read(file, "c.yaml").configuration(),
@@ -489,14 +486,14 @@ class HandoverEnforcerTest {
     fixture =
         ControllerFixture.settled(
             """
-        cluster: validator
-        options: {fencing-enabled: false, no-quorum-policy: ignore}
-        nodes: [node1]
-        resources:
-          - clone: peers
-            options: {promotable: true, x-drover-handover-margin: 5s}
-            of: {primitive: peer, agent: "ocf:test:peer"}
-        """);
+            cluster: validator
+            options: {fencing-enabled: false, no-quorum-policy: ignore}
+            nodes: [node1]
+            resources:
+              - clone: peers
+                options: {promotable: true, x-drover-handover-margin: 5s}
+                of: {primitive: peer, agent: "ocf:test:peer"}
+            """);
     replaceRecord(record().takenOverBy("node1"));
     if (!hasQuorum) {
       fixture.controller.quorumLost(ControllerFixture.reportOfStarts("node1", "peer"));

@@ -69,12 +69,11 @@ class AlertSenderTest {
   private String calls() {
     String calls =
         started.stream()
-            .map(
-                program -> {
-                  Map<String, String> variables = new TreeMap<>(program.environment());
-                  variables.keySet().removeIf(name -> name.matches("PATH|.*(timestamp|version).*"));
-                  return program.command().get(0) + " " + variables;
-                })
+            .map(program -> {
+              Map<String, String> variables = new TreeMap<>(program.environment());
+              variables.keySet().removeIf(name -> name.matches("PATH|.*(timestamp|version).*"));
+              return program.command().get(0) + " " + variables;
+            })
             .collect(Collectors.joining("\n"))
             .replace("CRM_alert_", "");
     started.clear();
@@ -123,7 +122,8 @@ class AlertSenderTest {
     assertEquals(
         """
         /bin/mail {desc=lost, kind=node, node=b, node_sequence=1, nodeid=2, recipient=ann, from=x}
-        /bin/mail {desc=lost, kind=node, node=b, node_sequence=2, nodeid=2, recipient=bob, from=x}""",
+        /bin/mail {desc=lost, kind=node, node=b, node_sequence=2, nodeid=2, recipient=bob, from=x}\
+        """,
         calls());
   }
 

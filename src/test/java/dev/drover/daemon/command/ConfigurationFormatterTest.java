@@ -73,7 +73,8 @@ class ConfigurationFormatterTest {
             # - web is banned from a
             # - db has a score of 5 for a
             # - `standby` of a is `on nodes: [evil]`
-            # - the option `maintenance-mode` is `true`""",
+            # - the option `maintenance-mode` is `true`\
+            """,
         shown);
     assertEquals(read("c.yaml", YAML), read("c.yaml", shown));
   }
@@ -92,7 +93,8 @@ class ConfigurationFormatterTest {
             <!-- Overrides set by commands:
               `x` of a is `- -><evil/>`
               `y` of a is `-`
-            -->""",
+            -->\
+            """,
         shown);
     assertEquals(read("c.xml", XML), read("c.xml", shown));
   }

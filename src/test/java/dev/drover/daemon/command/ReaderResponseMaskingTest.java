@@ -71,7 +71,8 @@ class ReaderResponseMaskingTest {
             """);
     assertEquals(
         """
-        {"nodes":[{"api_token":"***","votes":1}],"reason":"password=\\"***\\" is wrong"}""",
+        {"nodes":[{"api_token":"***","votes":1}],"reason":"password=\\"***\\" is wrong"}\
+        """,
         shown.replaceAll("\\n *| (?=:)|(?<=[\\[:]) |(?<=\\{) | (?=[}\\]])", ""));
   }
 

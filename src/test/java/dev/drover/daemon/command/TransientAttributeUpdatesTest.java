@@ -34,11 +34,10 @@ class TransientAttributeUpdatesTest {
   private int unplannedChanges;
   private final List<String> applied = new ArrayList<>();
   private final TransientAttributeUpdates attributeUpdates =
-      new TransientAttributeUpdates(
-          (delay, task) -> {
-            assertEquals(DAMPENING, delay);
-            scheduledTasks.add(task);
-          });
+      new TransientAttributeUpdates((delay, task) -> {
+        assertEquals(DAMPENING, delay);
+        scheduledTasks.add(task);
+      });
 
   private static Configuration read(String name, String text) {
     try {

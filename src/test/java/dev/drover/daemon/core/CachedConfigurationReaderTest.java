@@ -18,15 +18,14 @@ class CachedConfigurationReaderTest {
 
   private final List<String> readNames = new ArrayList<>();
   private final ClusterStateMachine.ConfigurationReader reader =
-      new CachedConfigurationReader(
-          (name, text) -> {
-            readNames.add(name);
-            try {
-              return ClusterFileReader.read(text, name).configuration();
-            } catch (InputException invalid) {
-              throw new IllegalArgumentException(invalid);
-            }
-          });
+      new CachedConfigurationReader((name, text) -> {
+        readNames.add(name);
+        try {
+          return ClusterFileReader.read(text, name).configuration();
+        } catch (InputException invalid) {
+          throw new IllegalArgumentException(invalid);
+        }
+      });
 
   @Test
   void latestTextIsNotReadAgain() {

@@ -18,10 +18,9 @@ class NodeEventLoopTest {
     try (NodeEventLoop loop =
         new NodeEventLoop(
             DaemonThreads.scheduler("test"), new DaemonLogger(new PrintWriter(log, true)))) {
-      loop.execute(
-          () -> {
-            throw new NoClassDefFoundError("dev/drover/Gone");
-          });
+      loop.execute(() -> {
+        throw new NoClassDefFoundError("dev/drover/Gone");
+      });
       loop.execute(next::countDown);
       assertTrue(next.await(30, TimeUnit.SECONDS), "the loop has ended");
     }

@@ -222,12 +222,10 @@ class NodeWorkerTest {
         NodeEventLoop loop = new NodeEventLoop(DaemonThreads.scheduler("events"), daemonLogger);
         NodeWorker worker = newWorker(cluster, loop)) {
       var unused = worker.requestShutdown();
-      loop.execute(
-          () -> {
-            worker.handleMessage(
-                "b", new ClusterMessage.OperationAssignmentMessage(stopOperation()));
-            worker.handleMessage("b", new ClusterMessage.ShutdownConfirmation("a", false));
-          });
+      loop.execute(() -> {
+        worker.handleMessage("b", new ClusterMessage.OperationAssignmentMessage(stopOperation()));
+        worker.handleMessage("b", new ClusterMessage.ShutdownConfirmation("a", false));
+      });
       drain(loop);
       assertEquals(List.of("stop web"), startedCalls);
       assertFalse(worker.isShutDown(), "the agent has not ended");
@@ -246,23 +244,20 @@ class NodeWorkerTest {
       loop.execute(() -> worker.handleMessage("a", new ClusterMessage.LeaderAnnouncement(later)));
       drain(loop);
       messagesToSelf.clear();
-      loop.execute(
-          () ->
-              worker.handleMessage(
-                  "a", new ClusterMessage.OperationAssignmentMessage(stopOperation())));
+      loop.execute(() ->
+          worker.handleMessage(
+              "a", new ClusterMessage.OperationAssignmentMessage(stopOperation())));
       drain(loop);
       assertEquals(List.of(), startedCalls);
       assertEquals(1, messagesToSelf.size());
       assertInstanceOf(ClusterMessage.NodeReportMessage.class, messagesToSelf.get(0));
 
-      loop.execute(
-          () ->
-              worker.handleMessage(
-                  "b", new ClusterMessage.LeaderAnnouncement(new LeaderToken(1, 6, 0))));
-      loop.execute(
-          () ->
-              worker.handleMessage(
-                  "a", new ClusterMessage.OperationAssignmentMessage(stopOperation())));
+      loop.execute(() ->
+          worker.handleMessage(
+              "b", new ClusterMessage.LeaderAnnouncement(new LeaderToken(1, 6, 0))));
+      loop.execute(() ->
+          worker.handleMessage(
+              "a", new ClusterMessage.OperationAssignmentMessage(stopOperation())));
       drain(loop);
       assertEquals(1, messagesToSelf.size(), "the previous leader gets no report");
     }
@@ -277,13 +272,12 @@ class NodeWorkerTest {
         NodeEventLoop loop = new NodeEventLoop(DaemonThreads.scheduler("events"), daemonLogger);
         NodeWorker worker = newWorker(cluster, loop)) {
       SiteConfiguration site = cluster.site("a", PeerRole.MEMBER);
-      loop.execute(
-          () ->
-              LocalController.shutDown(
-                  TestContexts.of(site, loop, new FixedClockMachine(clock), daemonLogger),
-                  worker,
-                  SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls,
-                  state));
+      loop.execute(() ->
+          LocalController.shutDown(
+              TestContexts.of(site, loop, new FixedClockMachine(clock), daemonLogger),
+              worker,
+              SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls,
+              state));
       worker.requestShutdown().get(60, TimeUnit.SECONDS);
     }
     assertTrue(

@@ -45,13 +45,12 @@ class OperationExecutorTest {
 
   private List<String> reportSummaries() {
     return reports.stream()
-        .map(
-            operationReport ->
-                operationReport.serial()
-                    + (operationReport.isMonitorChange() ? " change " : " ")
-                    + operationReport.assignment().operation().entry().task()
-                    + " "
-                    + operationReport.result().exitCode())
+        .map(operationReport ->
+            operationReport.serial()
+                + (operationReport.isMonitorChange() ? " change " : " ")
+                + operationReport.assignment().operation().entry().task()
+                + " "
+                + operationReport.result().exitCode())
         .toList();
   }
 

@@ -27,11 +27,10 @@ class OperationDeadlinesTest {
   private static OperationAssignment startOfWeb() {
     ControllerFixture fixture =
         new ControllerFixture(
-            assertDoesNotThrow(
-                () ->
-                    ClusterFileReader.read(
-                        "{nodes: [a], options: {fencing-enabled: false}, resources: [{primitive: web, agent: 'ocf:test:service'}]}",
-                        "cluster.yaml")),
+            assertDoesNotThrow(() ->
+                ClusterFileReader.read(
+                    "{nodes: [a], options: {fencing-enabled: false}, resources: [{primitive: web, agent: 'ocf:test:service'}]}",
+                    "cluster.yaml")),
             new LeaderToken(1, 1, 0));
     fixture.startNodes("a");
     fixture.finishOperationsExcept("start web a");

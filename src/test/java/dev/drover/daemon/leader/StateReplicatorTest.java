@@ -31,10 +31,9 @@ class StateReplicatorTest {
   private static final int MAX_LOG_ENTRY_BYTES = 1 << 20;
 
   private final ClusterStateMachine stateMachine =
-      new ClusterStateMachine(
-          (name, text) -> {
-            throw new IllegalArgumentException("nothing is configured here");
-          });
+      new ClusterStateMachine((name, text) -> {
+        throw new IllegalArgumentException("nothing is configured here");
+      });
   private final List<String> events = new ArrayList<>();
   private int entries;
   private int maxEntryBytes = MAX_LOG_ENTRY_BYTES;

@@ -144,11 +144,10 @@ class MonitoringFilesTest {
         Waiting.await()
             .atMost(TIMEOUT)
             .ignoreExceptions()
-            .untilAsserted(
-                () -> {
-                  String alerts = query(port, "ALERTS{alertname='DroverResourceFailed'}");
-                  assertTrue(alerts.contains("\"resource\":\"web\""), alerts);
-                });
+            .untilAsserted(() -> {
+              String alerts = query(port, "ALERTS{alertname='DroverResourceFailed'}");
+              assertTrue(alerts.contains("\"resource\":\"web\""), alerts);
+            });
       } finally {
         prometheus.destroyForcibly().waitFor();
       }

@@ -144,12 +144,12 @@ final class SampleMetrics implements AutoCloseable {
     state =
         ClusterFileReader.read(
             """
-        options: {fencing-enabled: false}
-        nodes: [a]
-        resources:
-          - {primitive: far, agent: 'ocf:pacemaker:remote'}
-          - {primitive: vm, agent: 'ocf:acme:vm', options: {remote-node: guest, target-role: Stopped}}
-        """,
+            options: {fencing-enabled: false}
+            nodes: [a]
+            resources:
+              - {primitive: far, agent: 'ocf:pacemaker:remote'}
+              - {primitive: vm, agent: 'ocf:acme:vm', options: {remote-node: guest, target-role: Stopped}}
+            """,
             "cluster.yaml");
     carryOutDecisions();
   }

@@ -180,25 +180,24 @@ class SurvivorControllerTest {
       StatusDraft inStandby = new StatusDraft(state);
       inStandby.node("b").attributes().put("standby", "true");
       CompletableFuture<Boolean> accepted = new CompletableFuture<>();
-      loop.execute(
-          () -> {
-            work.executor().acceptLeader(LEADER);
-            SurvivorController survivor =
-                new SurvivorController(
-                    TestContexts.of(
-                        cluster.site("b", PeerRole.MEMBER),
-                        loop,
-                        new FixedClockMachine(() -> NOW),
-                        daemonLogger),
-                    work,
-                    PLANNER,
-                    inStandby.toState(),
-                    "a",
-                    () -> true);
-            survivor.start(CompletableFuture.completedFuture(true));
-            survivor.end();
-            accepted.complete(work.executor().acceptLeader(LEADER.next()));
-          });
+      loop.execute(() -> {
+        work.executor().acceptLeader(LEADER);
+        SurvivorController survivor =
+            new SurvivorController(
+                TestContexts.of(
+                    cluster.site("b", PeerRole.MEMBER),
+                    loop,
+                    new FixedClockMachine(() -> NOW),
+                    daemonLogger),
+                work,
+                PLANNER,
+                inStandby.toState(),
+                "a",
+                () -> true);
+        survivor.start(CompletableFuture.completedFuture(true));
+        survivor.end();
+        accepted.complete(work.executor().acceptLeader(LEADER.next()));
+      });
       assertTrue(accepted.get(30, TimeUnit.SECONDS), "the leader of the old term is rejected");
     }
     String inner = guest.contains("inner") ? "inner" : "guest";

@@ -23,13 +23,12 @@ class PlannerLoaderTest {
   void preloadedRulesServeOnlyAsTheBuiltInOnes() {
     List<Path> loaded = new ArrayList<>();
     PlannerLoader loader =
-        preloading(
-            folder -> {
-              loaded.add(folder);
-              return (state, now) -> {
-                throw new AssertionError("nothing is decided");
-              };
-            });
+        preloading(folder -> {
+          loaded.add(folder);
+          return (state, now) -> {
+            throw new AssertionError("nothing is decided");
+          };
+        });
 
     loader.loadAccepted(Map.of());
     assertThat(loaded).containsExactly(SHIPPED);
@@ -40,10 +39,9 @@ class PlannerLoaderTest {
   @Test
   void faultOfPreloadedRulesIsReportedAsItIs() {
     PlannerLoader loader =
-        preloading(
-            folder -> {
-              throw new IllegalArgumentException("the rules are missing");
-            });
+        preloading(folder -> {
+          throw new IllegalArgumentException("the rules are missing");
+        });
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> loader.loadAccepted(Map.of()))

@@ -41,7 +41,8 @@ class RulesComparisonTest {
         """
         These rules change what the cluster does:
           now: a fencing level of a names `swich-2`, which is not a fencing device (did you mean `switch-2`?)
-          now: a fencing level of a names `x`, which is not a fencing device""",
+          now: a fencing level of a names `x`, which is not a fencing device\
+        """,
         changes.text());
     assertTrue(changes.isHarmful());
   }

@@ -28,11 +28,10 @@ class StoredRulesProblemsTest {
 
     assertThat(problems.find(copy))
         .singleElement()
-        .satisfies(
-            problem -> {
-              assertThat(ShellCommand.of(problem.remedy())).isEqualTo("drover policy upgrade");
-              assertThat(problem.sentence()).contains(LEFT_RUNNING);
-            });
+        .satisfies(problem -> {
+          assertThat(ShellCommand.of(problem.remedy())).isEqualTo("drover policy upgrade");
+          assertThat(problem.sentence()).contains(LEFT_RUNNING);
+        });
     assertThat(problems.find(Map.of())).isEmpty();
   }
 

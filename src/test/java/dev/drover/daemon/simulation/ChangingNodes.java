@@ -61,11 +61,10 @@ public final class ChangingNodes {
   boolean isPair() {
     return list.intendedVoters(cluster.raft::hasLatestLog) == 2
         && list.members().stream()
-            .noneMatch(
-                member ->
-                    member.isWitness()
-                        && (!list.isChanging(member.name())
-                            || cluster.raft.hasLatestLog(member.name())));
+            .noneMatch(member ->
+                member.isWitness()
+                    && (!list.isChanging(member.name())
+                        || cluster.raft.hasLatestLog(member.name())));
   }
 
   /** Checks that a removed node runs nothing, and installs a node that the cluster waits for. */
@@ -153,22 +152,21 @@ public final class ChangingNodes {
     memberNames().stream()
         .filter(name -> cluster.machine(name).isRunning())
         .findFirst()
-        .ifPresent(
-            member ->
-                cluster.operator.send(
-                    member,
-                    request.verb(),
-                    request.arguments().values(),
-                    response -> {
-                      cluster.log(
-                          "operator",
-                          request.verb()
-                              + " exits with "
-                              + response.exitCode()
-                              + ": "
-                              + response.text());
-                      isAccepted[0] = response.exitCode() == CommandResponse.OK;
-                    }));
+        .ifPresent(member ->
+            cluster.operator.send(
+                member,
+                request.verb(),
+                request.arguments().values(),
+                response -> {
+                  cluster.log(
+                      "operator",
+                      request.verb()
+                          + " exits with "
+                          + response.exitCode()
+                          + ": "
+                          + response.text());
+                  isAccepted[0] = response.exitCode() == CommandResponse.OK;
+                }));
     cluster.time.after(
         Duration.ofSeconds(7),
         () -> {

@@ -258,27 +258,24 @@ public final class ClusterFile {
   private String levels() {
     List<String> levels = new ArrayList<>();
     devices()
-        .forEach(
-            (device, nodes) -> {
-              String level =
-                  "{pattern: '^("
-                      + nodes.replaceAll("[ ,]+", "|")
-                      + ")$', level: %d, devices: [%s]}";
-              levels.add(level.formatted(1, device));
-              levels.add(level.formatted(2, "watchdog"));
-            });
+        .forEach((device, nodes) -> {
+          String level =
+              "{pattern: '^(" + nodes.replaceAll("[ ,]+", "|") + ")$', level: %d, devices: [%s]}";
+          levels.add(level.formatted(1, device));
+          levels.add(level.formatted(2, "watchdog"));
+        });
     return "fencing:" + sequence(levels) + "\n";
   }
 
   private String write() {
     return """
-        cluster: ring
-        options: %s
-        defaults: {resource: %s, operation: {timeout: 20s}}
-        nodes: [%s]
-        resources:%s
-        constraints:%s
-        """
+    cluster: ring
+    options: %s
+    defaults: {resource: %s, operation: {timeout: 20s}}
+    nodes: [%s]
+    resources:%s
+    constraints:%s
+    """
         .formatted(
             mapping(options),
             allDefaults(),
@@ -386,14 +383,13 @@ public final class ClusterFile {
         || setup.voterNames().size() < 3) {
       Stream.concat(setup.nodeNames().stream(), setup.spares().stream())
           .filter(node -> !setup.isGuest(node))
-          .forEach(
-              node ->
-                  devices.merge(
-                      setup.has(Feature.VALIDATOR) && setup.memberNames().contains(node)
-                          ? DEVICE_OF + node
-                          : "power",
-                      node,
-                      (others, next) -> others + "," + next));
+          .forEach(node ->
+              devices.merge(
+                  setup.has(Feature.VALIDATOR) && setup.memberNames().contains(node)
+                      ? DEVICE_OF + node
+                      : "power",
+                  node,
+                  (others, next) -> others + "," + next));
     }
     return devices;
   }
@@ -410,13 +406,12 @@ public final class ClusterFile {
     }
     return Stream.of("monitor", "start", "stop")
         .filter(task -> task.equals("monitor") || onFail.containsKey(task))
-        .map(
-            task ->
-                "{operation: %s%s%s}"
-                    .formatted(
-                        task,
-                        task.equals("monitor") ? ", interval: " + interval : "",
-                        onFail.containsKey(task) ? ", on-fail: " + onFail.get(task) : ""))
+        .map(task ->
+            "{operation: %s%s%s}"
+                .formatted(
+                    task,
+                    task.equals("monitor") ? ", interval: " + interval : "",
+                    onFail.containsKey(task) ? ", on-fail: " + onFail.get(task) : ""))
         .toList()
         .toString();
   }
@@ -426,10 +421,8 @@ public final class ClusterFile {
     if (hasWeb) {
       constraints.add(
           "{locate: %s, on: %s, score: %s}".formatted(outerWeb(), preferredNode, preference));
-      bannedNodes.forEach(
-          node ->
-              constraints.add(
-                  "{locate: %s, on: %s, score: -INFINITY}".formatted(outerWeb(), node)));
+      bannedNodes.forEach(node ->
+          constraints.add("{locate: %s, on: %s, score: -INFINITY}".formatted(outerWeb(), node)));
     }
     for (String node : undiscoveredNodes) {
       constraints.add(
@@ -448,12 +441,11 @@ public final class ClusterFile {
       constraints.add(order.formatted(outerWeb(), spare));
     }
     devices()
-        .forEach(
-            (name, target) -> {
-              if (name.startsWith(DEVICE_OF)) {
-                constraints.add("{locate: %s, on: %s, score: -INFINITY}".formatted(name, target));
-              }
-            });
+        .forEach((name, target) -> {
+          if (name.startsWith(DEVICE_OF)) {
+            constraints.add("{locate: %s, on: %s, score: -INFINITY}".formatted(name, target));
+          }
+        });
     if (setup.has(Feature.ORDERED_CLONES)) {
       constraints.add("{order: [queues, workers]}");
     }

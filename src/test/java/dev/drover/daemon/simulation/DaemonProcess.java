@@ -194,10 +194,9 @@ public final class DaemonProcess implements DaemonEnvironment {
     if (cluster.scripts != null) {
       return new SerialResourceAgent(cluster.scripts.resourceAgent(results));
     }
-    return new SerialResourceAgent(
-        (call, whenEnded) ->
-            machine.services.requests.run(
-                this, call, result -> results.execute(() -> whenEnded.accept(result))));
+    return new SerialResourceAgent((call, whenEnded) ->
+        machine.services.requests.run(
+            this, call, result -> results.execute(() -> whenEnded.accept(result))));
   }
 
   @Override

@@ -52,9 +52,8 @@ final class DecisionCheck {
             && cluster.nodes.memberNames().size() > 1
             && cluster.changes.file().option("maintenance-mode", "false").equals("false")
             && cluster.nodes.voterNames().stream()
-                .allMatch(
-                    voter ->
-                        cluster.machine(voter).isRunning() && cluster.raft.hasLatestLog(voter));
+                .allMatch(voter ->
+                    cluster.machine(voter).isRunning() && cluster.raft.hasLatestLog(voter));
     stepEnds(step);
     if (isCovered) {
       int current = series;

@@ -76,11 +76,10 @@ final class DoubleRunCheck {
     return members().anyMatch(this::lacksConnection)
         || cluster.faults.ongoing.has(Kind.LOSE_PACKETS)
         || members()
-            .anyMatch(
-                machine ->
-                    !machine.isRunning()
-                        || !machine.process().threads.isResponsive()
-                        || machine.cannotWork());
+            .anyMatch(machine ->
+                !machine.isRunning()
+                    || !machine.process().threads.isResponsive()
+                    || machine.cannotWork());
   }
 
   private boolean lacksConnection(SimulatedMachine member) {

@@ -47,9 +47,8 @@ final class Expectations {
           }
           List<String> passing =
               cluster.machines().stream()
-                  .filter(
-                      each ->
-                          each.member().flatMap(m -> m.health().servedRole(service)).isPresent())
+                  .filter(each ->
+                      each.member().flatMap(m -> m.health().servedRole(service)).isPresent())
                   .map(each -> each.name)
                   .toList();
           if (!passing.equals(List.of(machine.name))) {

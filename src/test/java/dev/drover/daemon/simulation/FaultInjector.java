@@ -144,16 +144,15 @@ public final class FaultInjector {
     waitingSteps.stream()
         .filter(step -> step.trigger() == trigger)
         .findFirst()
-        .ifPresent(
-            step -> {
-              waitingSteps.remove(step);
-              RandomStream delays = time.random("trigger", trigger.name());
-              later(
-                  trigger == Step.Trigger.ASSIGNMENT
-                      ? Duration.ZERO
-                      : delays.between(0, delays.chance(0.5) ? 30 : 2_000),
-                  () -> inject(step, subject));
-            });
+        .ifPresent(step -> {
+          waitingSteps.remove(step);
+          RandomStream delays = time.random("trigger", trigger.name());
+          later(
+              trigger == Step.Trigger.ASSIGNMENT
+                  ? Duration.ZERO
+                  : delays.between(0, delays.chance(0.5) ? 30 : 2_000),
+              () -> inject(step, subject));
+        });
   }
 
   private void inject(Step step, String subject) {
@@ -237,9 +236,8 @@ public final class FaultInjector {
         yield () -> machine.setDiskFull(false);
       }
       case JUMP_CLOCK ->
-          once(
-              () ->
-                  machine.clockOffset = machine.clockOffset.plusSeconds(Long.parseLong(argument)));
+          once(() ->
+              machine.clockOffset = machine.clockOffset.plusSeconds(Long.parseLong(argument)));
       case WRONG_CLOCK -> {
         long seconds = Long.parseLong(argument);
         machine.clockOffset = machine.clockOffset.plusSeconds(seconds);
@@ -319,31 +317,29 @@ public final class FaultInjector {
       case AGENT_HANGS -> add(machine.services.hangingTasks, argument);
       case APPLY -> once(() -> operator.apply(node, withOtherPreference(), () -> {}));
       case MOVE ->
-          once(
-              () ->
-                  operator.change(
+          once(() ->
+              operator.change(
+                  node,
+                  "amend",
+                  Map.of(
+                      "kind",
+                      "PLACE",
+                      "subject",
+                      cluster.changes.file().resourceOf(argument),
+                      "name",
                       node,
-                      "amend",
-                      Map.of(
-                          "kind",
-                          "PLACE",
-                          "subject",
-                          cluster.changes.file().resourceOf(argument),
-                          "name",
-                          node,
-                          "value",
-                          "INFINITY"),
-                      () -> {}));
+                      "value",
+                      "INFINITY"),
+                  () -> {}));
       case STANDBY -> setMode(step, node, "standby");
       case MAINTENANCE -> setMode(step, node, "maintenance");
       case CLEANUP ->
-          once(
-              () ->
-                  operator.change(
-                      node,
-                      "cleanup",
-                      Map.of("resource", cluster.changes.file().resourceOf(argument)),
-                      () -> {}));
+          once(() ->
+              operator.change(
+                  node,
+                  "cleanup",
+                  Map.of("resource", cluster.changes.file().resourceOf(argument)),
+                  () -> {}));
       case SET_ATTRIBUTE -> once(() -> operator.setPermanentAttribute(node));
       case SET_TRANSIENT_ATTRIBUTE -> once(() -> operator.setTransientAttribute(node, argument));
       case FENCE -> once(() -> operator.change("", "fence-node", Map.of("node", node), () -> {}));

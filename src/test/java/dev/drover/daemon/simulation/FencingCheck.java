@@ -89,9 +89,8 @@ public final class FencingCheck {
       }
       // The cluster learns of a reboot only from the next daemon.
       if (machine.isRunning()) {
-        requests.removeIf(
-            request ->
-                request.node.equals(machine.name) && request.bootMillis != machine.bootMillis);
+        requests.removeIf(request ->
+            request.node.equals(machine.name) && request.bootMillis != machine.bootMillis);
       }
       boolean isUrgent = hasUrgentCause(machine);
       if (isUrgent) {
@@ -206,10 +205,9 @@ public final class FencingCheck {
             .filter(machine -> !cluster.raft.entriesOf(machine.name).isEmpty())
             .map(machine -> cluster.logs.replay(machine.name).state())
             .flatMap(stored -> stored.status().findNode(name).stream())
-            .allMatch(
-                node ->
-                    node.has(NodeFlag.FENCING_REQUESTED)
-                        && !node.attributes().containsKey(RequestedFencing.ATTRIBUTE));
+            .allMatch(node ->
+                node.has(NodeFlag.FENCING_REQUESTED)
+                    && !node.attributes().containsKey(RequestedFencing.ATTRIBUTE));
   }
 
   boolean hasFailureThatFences(SimulatedMachine machine) {
@@ -225,10 +223,8 @@ public final class FencingCheck {
   private boolean isCutOff(SimulatedMachine machine) {
     return !(cluster.network.cuts.isEmpty() && cluster.network.losses.isEmpty())
         && cluster.nodes.memberNames().stream()
-            .anyMatch(
-                member ->
-                    !member.equals(machine.name)
-                        && !cluster.network.isConnected(member, machine.name));
+            .anyMatch(member ->
+                !member.equals(machine.name) && !cluster.network.isConnected(member, machine.name));
   }
 
   private boolean isStranded(SimulatedMachine machine) {
@@ -289,14 +285,13 @@ public final class FencingCheck {
             && absence.sinceMillis - lastBreakages.getOrDefault(machine.name, -RETURN_MILLIS)
                 >= RETURN_MILLIS
             && lastDisturbances.entrySet().stream()
-                .allMatch(
-                    other ->
-                        other.getKey().equals(machine.name)
-                            // A machine without a vote does not hold up an election.
-                            || (cluster.nodes.isPair()
-                                && !cluster.nodes.voterNames().contains(other.getKey())
-                                && !cluster.setup.isGuest(machine.name))
-                            || time.millis() - other.getValue() > CALM_MILLIS);
+                .allMatch(other ->
+                    other.getKey().equals(machine.name)
+                        // A machine without a vote does not hold up an election.
+                        || (cluster.nodes.isPair()
+                            && !cluster.nodes.voterNames().contains(other.getKey())
+                            && !cluster.setup.isGuest(machine.name))
+                        || time.millis() - other.getValue() > CALM_MILLIS);
     return isOnlyFault && (elapsed < allowed || announcedRestarts.hasTimeLeft(machine.name));
   }
 

@@ -48,10 +48,9 @@ final class LeaderCheck {
     boolean mayFence =
         controller.state().status().nodes().stream()
             .filter(node -> !retried.contains(node.name()))
-            .anyMatch(
-                node ->
-                    node.wasLost()
-                        || (node.belongsToCluster() && !controller.mayRenewLease(node.name())));
+            .anyMatch(node ->
+                node.wasLost()
+                    || (node.belongsToCluster() && !controller.mayRenewLease(node.name())));
     return resources.isEmpty() || !retried.containsAll(resources) || mayFence;
   }
 }

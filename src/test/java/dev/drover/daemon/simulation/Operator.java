@@ -75,12 +75,11 @@ public final class Operator {
               ? cluster.fencingCheck.requested(arguments.get("node"))
               : () -> {};
       Consumer<CommandResponse> observed =
-          respond.andThen(
-              response -> {
-                if (response.exitCode() == CommandResponse.REJECTED) {
-                  onRefusal.run();
-                }
-              });
+          respond.andThen(response -> {
+            if (response.exitCode() == CommandResponse.REJECTED) {
+              onRefusal.run();
+            }
+          });
       CommandRequest request = new CommandRequest(1, mark, command, new TreeMap<>(arguments));
       PeerIdentity peer = new PeerIdentity(process.machine.site.cluster(), PeerRole.OPERATOR, mark);
       deliver(process, new Sender(mark, peer, Instant.EPOCH), request, observed);
@@ -178,11 +177,10 @@ public final class Operator {
   private void insist(Consumer<Runnable> attempt) {
     AtomicBoolean isDone = new AtomicBoolean();
     unansweredCount++;
-    attempt.accept(
-        () -> {
-          unansweredCount -= isDone.getAndSet(true) ? 0 : 1;
-          cluster.progress.disturbed();
-        });
+    attempt.accept(() -> {
+      unansweredCount -= isDone.getAndSet(true) ? 0 : 1;
+      cluster.progress.disturbed();
+    });
     cluster.time.after(
         Duration.ofSeconds(6),
         () -> {
@@ -250,15 +248,14 @@ public final class Operator {
               && (!cluster.nodes.voterNames().equals(List.of(node))
                   || cluster.machine(node).rejectsWrites()
                   || cluster.machine(node).isDiskHung());
-      process.networkThread.execute(
-          () ->
-              tools.handleRequest(
-                  request,
-                  response -> {
-                    if (!mayBeDeferred) {
-                      responded(mark, "crm_attribute", response.exitCode(), () -> {});
-                    }
-                  }));
+      process.networkThread.execute(() ->
+          tools.handleRequest(
+              request,
+              response -> {
+                if (!mayBeDeferred) {
+                  responded(mark, "crm_attribute", response.exitCode(), () -> {});
+                }
+              }));
     }
   }
 
@@ -273,9 +270,8 @@ public final class Operator {
   static Map<String, String> attributes(ClusterState state, String node) {
     return state.configuration().nodes().stream()
         .filter(each -> each.name().equals(node))
-        .map(
-            each ->
-                SettingResolver.resolve(each.attributes(), ConditionContext.atTime(Instant.EPOCH)))
+        .map(each ->
+            SettingResolver.resolve(each.attributes(), ConditionContext.atTime(Instant.EPOCH)))
         .findFirst()
         .orElse(Map.of());
   }
@@ -295,18 +291,16 @@ public final class Operator {
     @Override
     public boolean send(Frame frame) {
       if (frame.kind() != Frame.HEARTBEAT) {
-        process.networkThread.execute(
-            () -> {
-              daemon.closed(
-                  this,
-                  new Disconnection(DisconnectReason.CLOSED_BY_REMOTE, remoteHost(), peer(), ""));
-              try {
-                respond.accept(
-                    (CommandResponse) MessageCodec.decodeMessage(frame.kind(), frame.payload()));
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
+        process.networkThread.execute(() -> {
+          daemon.closed(
+              this, new Disconnection(DisconnectReason.CLOSED_BY_REMOTE, remoteHost(), peer(), ""));
+          try {
+            respond.accept(
+                (CommandResponse) MessageCodec.decodeMessage(frame.kind(), frame.payload()));
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
       }
       return true;
     }

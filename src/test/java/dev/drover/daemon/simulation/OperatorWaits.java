@@ -76,13 +76,11 @@ final class OperatorWaits {
     boolean isAlone = !isLed && cluster.nodes.isPair() && withLog.size() == 1;
     boolean isPartnerImpaired =
         Partitions.membersOf(absent).stream()
-            .anyMatch(
-                partner ->
-                    partner.isOn()
-                        && faults.isImpaired(partner.name)
-                        && members.stream()
-                            .allMatch(
-                                member -> cluster.network.isLinked(member.name, partner.name)));
+            .anyMatch(partner ->
+                partner.isOn()
+                    && faults.isImpaired(partner.name)
+                    && members.stream()
+                        .allMatch(member -> cluster.network.isLinked(member.name, partner.name)));
     boolean isInMaintenance =
         !cluster.changes.file().manages("web")
             || elected.filter(this::hasStoredMaintenanceOfNode).isPresent();

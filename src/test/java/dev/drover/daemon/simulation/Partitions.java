@@ -107,14 +107,12 @@ final class Partitions {
     List<SimulatedMachine> informed =
         members.stream().filter(member -> cluster.raft.hasLatestVoters(member.name)).toList();
     return informed.stream()
-            .noneMatch(
-                candidate ->
-                    cluster.raft.isMajority(
-                        namesOf(
-                            group.stream()
-                                .filter(
-                                    voter -> cluster.raft.canVoteFor(voter.name, candidate.name))
-                                .toList())))
+            .noneMatch(candidate ->
+                cluster.raft.isMajority(
+                    namesOf(
+                        group.stream()
+                            .filter(voter -> cluster.raft.canVoteFor(voter.name, candidate.name))
+                            .toList())))
         && !informed.isEmpty();
   }
 

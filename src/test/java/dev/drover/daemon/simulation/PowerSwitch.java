@@ -150,12 +150,11 @@ public final class PowerSwitch {
         askedNodes.add(target);
         cluster.fencingCheck.deviceAsked(caller.machine.name, target);
         var unused =
-            result.thenAccept(
-                ended -> {
-                  if (!ended.hasSucceeded()) {
-                    cluster.fencingCheck.deviceCallEnded(caller.machine.name, target);
-                  }
-                });
+            result.thenAccept(ended -> {
+              if (!ended.hasSucceeded()) {
+                cluster.fencingCheck.deviceCallEnded(caller.machine.name, target);
+              }
+            });
       }
       if (behaviour != Behaviour.WORKS) {
         cluster.failedServices.add("power");
@@ -237,12 +236,11 @@ public final class PowerSwitch {
         answer();
         return;
       }
-      send(
-          () -> {
-            Duration effectTime = commandTime.get();
-            time.after(latency().plus(effectTime), this::cutPower);
-            time.after(POWER_WAIT.plus(effectTime), () -> send(this::continueAfterPowerWait));
-          });
+      send(() -> {
+        Duration effectTime = commandTime.get();
+        time.after(latency().plus(effectTime), this::cutPower);
+        time.after(POWER_WAIT.plus(effectTime), () -> send(this::continueAfterPowerWait));
+      });
     }
 
     private void continueAfterPowerWait() {

@@ -167,13 +167,11 @@ public final class ProgressCheck {
     // The leader may fence the machines that it does not reach for ever, but web must run.
     boolean isExpected =
         partitions.elected().map(leader -> cluster.logs.replay(leader.name).state()).stream()
-            .anyMatch(
-                stored ->
-                    partitions.survivors().stream()
-                        .filter(group -> waits.findWaitOf(group).isEmpty())
-                        .anyMatch(
-                            group ->
-                                recovery.countExpected("web", recovery.hosts(group, stored)) > 0));
+            .anyMatch(stored ->
+                partitions.survivors().stream()
+                    .filter(group -> waits.findWaitOf(group).isEmpty())
+                    .anyMatch(
+                        group -> recovery.countExpected("web", recovery.hosts(group, stored)) > 0));
     return isExpected && time.millis() - webRanMillis > OVERLAP_OUTAGE_MILLIS
         ? Optional.of("web runs nowhere while the partitions overlap")
         : Optional.empty();

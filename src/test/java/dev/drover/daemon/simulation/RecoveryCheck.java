@@ -29,15 +29,13 @@ final class RecoveryCheck {
       return Optional.empty();
     }
     return group.stream()
-        .filter(
-            machine ->
-                cluster.raft.hasLatestLog(machine.name) && !machine.services.hasFailedToStop())
+        .filter(machine ->
+            cluster.raft.hasLatestLog(machine.name) && !machine.services.hasFailedToStop())
         .filter(this::stopsWithoutQuorum)
-        .flatMap(
-            machine ->
-                Stream.concat(setup.services().stream(), Stream.of(Setup.VM))
-                    .filter(service -> machine.services.state(service).isActive())
-                    .map(service -> service + " runs on " + machine.name + " without quorum"))
+        .flatMap(machine ->
+            Stream.concat(setup.services().stream(), Stream.of(Setup.VM))
+                .filter(service -> machine.services.state(service).isActive())
+                .map(service -> service + " runs on " + machine.name + " without quorum"))
         .findFirst();
   }
 
@@ -89,9 +87,8 @@ final class RecoveryCheck {
   private Set<String> resourcesOfCutOffGuests(List<SimulatedMachine> group) {
     return cluster.machines().stream()
         .filter(guest -> setup.isGuest(guest.name))
-        .filter(
-            guest ->
-                group.stream().noneMatch(other -> cluster.network.isLinked(other.name, guest.name)))
+        .filter(guest ->
+            group.stream().noneMatch(other -> cluster.network.isLinked(other.name, guest.name)))
         .flatMap(guest -> Stream.of(guest.name, Setup.VM))
         .collect(Collectors.toSet());
   }
@@ -100,10 +97,9 @@ final class RecoveryCheck {
     NodeList list = cluster.nodes.list();
     if (list.change() != null
         && list.names().stream()
-            .allMatch(
-                name ->
-                    Partitions.namesOf(group).contains(name)
-                        || list.isIn(NodeList.Phase.LEAVING, name))) {
+            .allMatch(name ->
+                Partitions.namesOf(group).contains(name)
+                    || list.isIn(NodeList.Phase.LEAVING, name))) {
       return Optional.of("the change does not end: " + list.change().describe());
     }
     if (state.status().nodes().stream().anyMatch(node -> list.wasRemoved(node.name()))) {
@@ -192,12 +188,11 @@ final class RecoveryCheck {
   /** Whether the guest's machine is off, although it could connect to the group. */
   private boolean isGuestMissing(List<SimulatedMachine> group) {
     return cluster.machines().stream()
-        .anyMatch(
-            guest ->
-                setup.isGuest(guest.name)
-                    && !cluster.hypervisor.supplies(guest.name)
-                    && !cluster.partitions.isStranded(guest, group)
-                    && group.stream()
-                        .allMatch(other -> cluster.network.isConnected(other.name, guest.name)));
+        .anyMatch(guest ->
+            setup.isGuest(guest.name)
+                && !cluster.hypervisor.supplies(guest.name)
+                && !cluster.partitions.isStranded(guest, group)
+                && group.stream()
+                    .allMatch(other -> cluster.network.isConnected(other.name, guest.name)));
   }
 }

@@ -128,10 +128,9 @@ final class Remedies {
       cluster.faults.ongoing.endAll(Kind.MAINTENANCE::equals);
       advised.stream()
           .flatMap(command -> Stream.ofNullable(command.group(1)))
-          .forEach(
-              node ->
-                  cluster.operator.insist(
-                      "amend", Operator.nodeAttribute(node, "maintenance", "false")));
+          .forEach(node ->
+              cluster.operator.insist(
+                  "amend", Operator.nodeAttribute(node, "maintenance", "false")));
       if (!cluster.changes.file().manages("web")) {
         cluster.operator.insistOn(
             new ClusterFile(cluster.setup).edit(cluster.changes.file().edits()).edit("manage"));
@@ -206,14 +205,13 @@ final class Remedies {
     Set<String> waiting = new HashSet<>();
     for (NodeState node : state.map(known -> known.status().nodes()).orElse(List.of())) {
       FailCount.read(node.attributes(), InstanceName::primitiveOf)
-          .forEach(
-              (resource, failures) -> {
-                String service = ClusterFile.serviceOf(resource);
-                if (cluster.failedServices.contains(service)
-                    && failures.count().value() >= cluster.changes.file().failureLimit(service)) {
-                  waiting.add(service);
-                }
-              });
+          .forEach((resource, failures) -> {
+            String service = ClusterFile.serviceOf(resource);
+            if (cluster.failedServices.contains(service)
+                && failures.count().value() >= cluster.changes.file().failureLimit(service)) {
+              waiting.add(service);
+            }
+          });
     }
     if (cluster.failedServices.contains("web") && cluster.changes.file().failureLimit("web") == 1) {
       waiting.add("web"); // an interrupted operation is not counted, but its `on-fail` applies

@@ -58,14 +58,13 @@ final class RemoteNodeCauseCheck {
     cluster
         .activeLeader()
         .filter(leader -> cluster.machine(cluster.lastLeader()).isRunning())
-        .ifPresent(
-            leader -> {
-              FailedOperation.of(leader.state().status()).stream()
-                  .filter(failed -> cluster.setup.connections().contains(failed.resource()))
-                  .filter(seenFailures::add)
-                  .forEach(this::checkFailure);
-              leaderSeenMillis = cluster.time.millis();
-            });
+        .ifPresent(leader -> {
+          FailedOperation.of(leader.state().status()).stream()
+              .filter(failed -> cluster.setup.connections().contains(failed.resource()))
+              .filter(seenFailures::add)
+              .forEach(this::checkFailure);
+          leaderSeenMillis = cluster.time.millis();
+        });
     if (cluster.partitions.elected().isPresent()) {
       electedSeenMillis = cluster.time.millis();
     }
@@ -141,10 +140,9 @@ final class RemoteNodeCauseCheck {
     long since = stopMillis - REACTION_MILLIS;
     return placingEndMillis >= since
         || cluster.machines().stream()
-            .anyMatch(
-                machine ->
-                    !cluster.setup.isGuest(machine.name)
-                        && cluster.fencingCheck.wasDisturbedSince(machine.name, since));
+            .anyMatch(machine ->
+                !cluster.setup.isGuest(machine.name)
+                    && cluster.fencingCheck.wasDisturbedSince(machine.name, since));
   }
 
   private void violate(String verb, SimulatedMachine host) {

@@ -42,9 +42,8 @@ final class RestartCheck {
   Optional<String> findMissingRestart(List<SimulatedMachine> group) {
     return Partitions.namesOf(group).stream()
         .filter(dueRestarts::containsKey)
-        .map(
-            node ->
-                "worker on %s has not restarted since %s".formatted(node, dueRestarts.get(node)))
+        .map(node ->
+            "worker on %s has not restarted since %s".formatted(node, dueRestarts.get(node)))
         .findFirst();
   }
 }

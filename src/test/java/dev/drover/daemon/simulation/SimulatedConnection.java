@@ -132,11 +132,10 @@ public final class SimulatedConnection implements Connection {
       isOpen = false;
       process.connections.remove(this);
       enqueue(FIN);
-      process.networkThread.execute(
-          () -> {
-            onClosed.run();
-            listener.closed(this, new Disconnection(reason, remoteHost(), peer(), ""));
-          });
+      process.networkThread.execute(() -> {
+        onClosed.run();
+        listener.closed(this, new Disconnection(reason, remoteHost(), peer(), ""));
+      });
     }
   }
 

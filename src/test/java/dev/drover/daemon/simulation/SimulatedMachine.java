@@ -266,12 +266,11 @@ public final class SimulatedMachine implements Closeable {
       watchdog.disarm();
       services.powerLost();
       signer.powerLost();
-      changeDisk(
-          () -> {
-            // These are not synced.
-            DurableFiles.delete(site.dataFolder().resolve("last-contact"));
-            DurableFiles.delete(site.dataFolder().resolve("started"));
-          });
+      changeDisk(() -> {
+        // These are not synced.
+        DurableFiles.delete(site.dataFolder().resolve("last-contact"));
+        DurableFiles.delete(site.dataFolder().resolve("started"));
+      });
     }
   }
 
@@ -436,11 +435,10 @@ public final class SimulatedMachine implements Closeable {
   /** Does {@code systemctl stop}. */
   public void shutDown() {
     isUnitActive = false;
-    endGracefully(
-        daemon ->
-            site.role() == PeerRole.WITNESS
-                ? CompletableFuture.completedFuture(null)
-                : daemon.shutDownGracefully(stopWithin));
+    endGracefully(daemon ->
+        site.role() == PeerRole.WITNESS
+            ? CompletableFuture.completedFuture(null)
+            : daemon.shutDownGracefully(stopWithin));
   }
 
   /** Does {@code systemctl reboot}, which waits until the daemon has stopped. */
@@ -473,11 +471,10 @@ public final class SimulatedMachine implements Closeable {
 
   /** Does {@code systemctl restart}. */
   public void restart() {
-    endGracefully(
-        daemon ->
-            daemon
-                .prepareRestart()
-                .thenRun(() -> cluster.fencingCheck.announcedRestarts.daemonExits(name)));
+    endGracefully(daemon ->
+        daemon
+            .prepareRestart()
+            .thenRun(() -> cluster.fencingCheck.announcedRestarts.daemonExits(name)));
   }
 
   /** Restarts the daemon on a starved machine, where Java takes some time to open its port. */
@@ -523,14 +520,12 @@ public final class SimulatedMachine implements Closeable {
   void setDiskFull(boolean isFull) {
     isDiskFull = isFull;
     Path filler = disk.getPath("/filler");
-    changeDisk(
-        () -> {
-          Files.deleteIfExists(filler);
-          if (isFull) {
-            Files.write(
-                filler, new byte[(int) Files.getFileStore(filler.getRoot()).getUsableSpace()]);
-          }
-        });
+    changeDisk(() -> {
+      Files.deleteIfExists(filler);
+      if (isFull) {
+        Files.write(filler, new byte[(int) Files.getFileStore(filler.getRoot()).getUsableSpace()]);
+      }
+    });
   }
 
   @FunctionalInterface

@@ -332,9 +332,8 @@ public final class SimulatedServices {
       } else {
         SimulatedPostgresqlAgent.findStallLimit(
                 call.agent(), call.task(), call.parameters(), call.timeout())
-            .ifPresent(
-                limit ->
-                    step(limit, () -> end(AgentResult.completed(fail(), "no progress", limit))));
+            .ifPresent(limit ->
+                step(limit, () -> end(AgentResult.completed(fail(), "no progress", limit))));
       }
       step(
           call.timeout(),

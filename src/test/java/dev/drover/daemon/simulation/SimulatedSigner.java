@@ -29,11 +29,10 @@ public final class SimulatedSigner {
     return cluster
         .setup
         .signer()
-        .filter(
-            signer ->
-                signer.hasRoles()
-                    ? machine.services.mayBePromoted(signer.service())
-                    : machine.services.state(signer.service()).isActive())
+        .filter(signer ->
+            signer.hasRoles()
+                ? machine.services.mayBePromoted(signer.service())
+                : machine.services.state(signer.service()).isActive())
         .isPresent();
   }
 

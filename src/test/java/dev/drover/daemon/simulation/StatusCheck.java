@@ -38,11 +38,8 @@ final class StatusCheck {
   /** Is called once a second. */
   void observe() {
     cluster.machines().stream()
-        .filter(
-            machine ->
-                machine.site.role() == PeerRole.WORKER
-                    && machine.isDiskHung()
-                    && machine.cannotWork())
+        .filter(machine ->
+            machine.site.role() == PeerRole.WORKER && machine.isDiskHung() && machine.cannotWork())
         .forEach(machine -> blockedSeconds.merge(machine.name, 1, Integer::sum));
   }
 

@@ -48,14 +48,9 @@ final class WrongClocks {
   private List<Step> equallyWrong(int seconds, long departure) {
     Step first = wrongClock(nodes.get(0), seconds, departure, 5);
     return nodes.stream()
-        .map(
-            node ->
-                StepGenerator.exact(
-                    first.atMillis(),
-                    Kind.WRONG_CLOCK,
-                    node,
-                    first.argument(),
-                    first.durationMillis()))
+        .map(node ->
+            StepGenerator.exact(
+                first.atMillis(), Kind.WRONG_CLOCK, node, first.argument(), first.durationMillis()))
         .toList();
   }
 

@@ -80,12 +80,11 @@ class WatchdogLeaseGranterTest implements WatchdogLeaseGranter.Leader {
     sent.clear();
     leaseGranter.sendLeases();
     Map<String, ClusterMessage.LeaseGrant> grants = new TreeMap<>(sent);
-    grants.forEach(
-        (node, grant) -> {
-          if (!silent.contains(node)) {
-            leaseGranter.leaseRequested(request(node, grant.sentAt()));
-          }
-        });
+    grants.forEach((node, grant) -> {
+      if (!silent.contains(node)) {
+        leaseGranter.leaseRequested(request(node, grant.sentAt()));
+      }
+    });
   }
 
   private ClusterMessage.LeaseRequest request(String node, long answers) {
@@ -101,12 +100,11 @@ class WatchdogLeaseGranterTest implements WatchdogLeaseGranter.Leader {
 
   private Set<String> nodesWithGrant() {
     Set<String> counted = new TreeSet<>();
-    sent.forEach(
-        (node, grant) -> {
-          if (grant.answeredRequest() != 0) {
-            counted.add(node);
-          }
-        });
+    sent.forEach((node, grant) -> {
+      if (grant.answeredRequest() != 0) {
+        counted.add(node);
+      }
+    });
     return counted;
   }
 

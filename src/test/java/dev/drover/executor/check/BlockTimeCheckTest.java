@@ -101,8 +101,7 @@ class BlockTimeCheckTest {
             HTTP + ICON + ", slot-length: 2s", "only with `block-time: ethereum`",
             HTTP + ICON + ", expect: 1", "only without `block-time`",
             "tcp: '192.0.2.1:1', " + ICON, "`http` or `command`");
-    expectations.forEach(
-        (settings, expected) ->
-            assertThatThrownBy(() -> parse(settings)).hasMessageContaining(expected));
+    expectations.forEach((settings, expected) ->
+        assertThatThrownBy(() -> parse(settings)).hasMessageContaining(expected));
   }
 }

@@ -57,13 +57,12 @@ class CheckTrialTest {
 
   /** Only the last address of each name has a server. */
   private final EndpointClient endpoints =
-      new EndpointClient(
-          host -> {
-            if (host.equals("nowhere")) {
-              throw new UnknownHostException(host);
-            }
-            return List.of(InetAddress.getByName("127.0.0.2"), InetAddress.getByName("127.0.0.1"));
-          });
+      new EndpointClient(host -> {
+        if (host.equals("nowhere")) {
+          throw new UnknownHostException(host);
+        }
+        return List.of(InetAddress.getByName("127.0.0.2"), InetAddress.getByName("127.0.0.1"));
+      });
 
   private final List<String> request = new ArrayList<>();
   @TempDir private Path folder;

@@ -40,27 +40,27 @@ class RoleOperationTest implements TaskTimer {
   @CsvSource(
       textBlock =
           """
-      # task, exit codes of unit, command and query, output of the query, result, steps
-      MONITOR, 0, 0, 0, promoted,   8, monitor QUERY
-      MONITOR, 0, 0, 0, unpromoted, 0, monitor QUERY
-      MONITOR, 0, 0, 7, unpromoted, 9, monitor QUERY
-      MONITOR, 0, 0, 0, '',         9, monitor QUERY
-      MONITOR, 1, 0, 0, unpromoted, 9, monitor
-      MONITOR, 7, 0, 0, promoted,   7, monitor
-      START,   0, 0, 0, unpromoted, 0, start QUERY
-      START,   0, 0, 0, promoted,   1, start QUERY stop
-      START,   0, 0, 1, '',         1, start QUERY monitor QUERY
-      PROMOTE, 0, 0, 0, promoted,   0, monitor PROMOTE QUERY
-      PROMOTE, 0, 0, 0, unpromoted, 1, monitor PROMOTE QUERY monitor QUERY
-      DEMOTE,  0, 0, 0, unpromoted, 0, monitor DEMOTE QUERY
-      DEMOTE,  0, 7, 0, unpromoted, 1, monitor DEMOTE
-      DEMOTE,  0, 0, 0, promoted,   1, monitor DEMOTE QUERY monitor QUERY
-      DEMOTE,  0, 0, 1, unpromoted, 1, monitor DEMOTE QUERY monitor QUERY
-      PROMOTE, 7, 0, 0, unpromoted, 7, monitor
-      DEMOTE,  7, 0, 0, unpromoted, 0, monitor
-      DEMOTE,  1, 0, 0, unpromoted, 1, monitor
-      STOP,    0, 1, 1, '',         0, stop
-      """)
+          # task, exit codes of unit, command and query, output of the query, result, steps
+          MONITOR, 0, 0, 0, promoted,   8, monitor QUERY
+          MONITOR, 0, 0, 0, unpromoted, 0, monitor QUERY
+          MONITOR, 0, 0, 7, unpromoted, 9, monitor QUERY
+          MONITOR, 0, 0, 0, '',         9, monitor QUERY
+          MONITOR, 1, 0, 0, unpromoted, 9, monitor
+          MONITOR, 7, 0, 0, promoted,   7, monitor
+          START,   0, 0, 0, unpromoted, 0, start QUERY
+          START,   0, 0, 0, promoted,   1, start QUERY stop
+          START,   0, 0, 1, '',         1, start QUERY monitor QUERY
+          PROMOTE, 0, 0, 0, promoted,   0, monitor PROMOTE QUERY
+          PROMOTE, 0, 0, 0, unpromoted, 1, monitor PROMOTE QUERY monitor QUERY
+          DEMOTE,  0, 0, 0, unpromoted, 0, monitor DEMOTE QUERY
+          DEMOTE,  0, 7, 0, unpromoted, 1, monitor DEMOTE
+          DEMOTE,  0, 0, 0, promoted,   1, monitor DEMOTE QUERY monitor QUERY
+          DEMOTE,  0, 0, 1, unpromoted, 1, monitor DEMOTE QUERY monitor QUERY
+          PROMOTE, 7, 0, 0, unpromoted, 7, monitor
+          DEMOTE,  7, 0, 0, unpromoted, 0, monitor
+          DEMOTE,  1, 0, 0, unpromoted, 1, monitor
+          STOP,    0, 1, 1, '',         0, stop
+          """)
   void roleCountsOnlyIfTheQueryConfirmsIt(
       Task task,
       int unit,

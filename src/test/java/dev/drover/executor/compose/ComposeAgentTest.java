@@ -77,17 +77,20 @@ class ComposeAgentTest {
               """
               docker compose -f FILE -p p up --no-start
               docker compose -f FILE -p p up --detach --no-recreate --wait
-              docker compose -f FILE -p p down --timeout N --remove-orphans""";
+              docker compose -f FILE -p p down --timeout N --remove-orphans\
+              """;
           case VERSION_1 ->
               """
               docker-compose -f FILE -p p up --no-start
               docker-compose -f FILE -p p up --detach --no-recreate
-              docker-compose -f FILE -p p down --timeout N --remove-orphans""";
+              docker-compose -f FILE -p p down --timeout N --remove-orphans\
+              """;
           default ->
               """
               podman-compose -f FILE -p p up --no-start
               podman-compose -f FILE -p p up --detach --no-recreate
-              podman-compose -f FILE -p p down --timeout N""";
+              podman-compose -f FILE -p p down --timeout N\
+              """;
         };
     assertEquals(expected, changes());
   }
@@ -132,7 +135,8 @@ class ComposeAgentTest {
         docker update --restart=no b
         docker update --restart=no c
         docker update --restart=no d
-        docker compose -f FILE -p p up --detach --no-recreate --wait""",
+        docker compose -f FILE -p p up --detach --no-recreate --wait\
+        """,
         changes());
   }
 

@@ -37,36 +37,33 @@ class DaemonPriorityTest {
   /** Runs a test on a thread of its own with the priorities of the unit. */
   private static void withPriority(Runnable test) throws Exception {
     FutureTask<Void> task =
-        new FutureTask<>(
-            () -> {
-              Path id = Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName();
-              run(
-                  new LocalProgramRunner(LIMITS),
-                  "renice -10 -p %1$s; ionice -c 2 -n 0 -p %1$s".formatted(id));
-              assertThat(inheritedPriorities()).isEqualTo(RAISED);
-              test.run();
-              return null;
-            });
+        new FutureTask<>(() -> {
+          Path id = Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName();
+          run(
+              new LocalProgramRunner(LIMITS),
+              "renice -10 -p %1$s; ionice -c 2 -n 0 -p %1$s".formatted(id));
+          assertThat(inheritedPriorities()).isEqualTo(RAISED);
+          test.run();
+          return null;
+        });
     DaemonThreads.start("raised", task);
     task.get();
   }
 
   @Test
   void agentHasOrdinaryPriorities() throws Exception {
-    withPriority(
-        () ->
-            assertThat(run(new LocalProgramRunner(LIMITS), "nice; ionice")).startsWith("0\nnone"));
+    withPriority(() ->
+        assertThat(run(new LocalProgramRunner(LIMITS), "nice; ionice")).startsWith("0\nnone"));
   }
 
   @Test
   void computationHasOrdinaryPrioritiesAndItsCallerKeepsItsOwn() throws Exception {
-    withPriority(
-        () -> {
-          assertThat(DaemonPriority.computeWithout(DaemonPriorityTest::inheritedPriorities))
-              .startsWith("0\nnone");
-          assertThat(inheritedPriorities()).isEqualTo(RAISED);
-          assertThatThrownBy(() -> DaemonPriority.computeWithout(() -> Integer.valueOf("x")))
-              .isInstanceOf(NumberFormatException.class);
-        });
+    withPriority(() -> {
+      assertThat(DaemonPriority.computeWithout(DaemonPriorityTest::inheritedPriorities))
+          .startsWith("0\nnone");
+      assertThat(inheritedPriorities()).isEqualTo(RAISED);
+      assertThatThrownBy(() -> DaemonPriority.computeWithout(() -> Integer.valueOf("x")))
+          .isInstanceOf(NumberFormatException.class);
+    });
   }
 }

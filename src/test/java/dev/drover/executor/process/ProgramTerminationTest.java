@@ -143,9 +143,8 @@ class ProgramTerminationTest {
             supervisor, TestPrograms.shellScript("echo on >$1; exec sleep 300", ready)));
     Files.readString(ready);
     IntStream.range(0, 4)
-        .forEach(
-            i ->
-                results.add(TestPrograms.start(supervisor, TestPrograms.shellScript("sleep 300"))));
+        .forEach(i ->
+            results.add(TestPrograms.start(supervisor, TestPrograms.shellScript("sleep 300"))));
     supervisor.close();
     results.forEach(one -> assertEquals(EndKind.CANCELLED, TestPrograms.await(one).endKind()));
     ProgramResult resultAfterClose =

@@ -63,36 +63,36 @@ class DataDirectoryExaminerTest {
       delimiter = '|',
       textBlock =
           """
-      ICON     | goloop server start --node_dir ~/home/data                   | passed
-      ICON     | goloop server start --node_dir=~/link/                       | passed
-      ICON     | goloop server start --node_dir ~/copy                        | in ~/copy, not in ~/home/data
-      ICON     | goloop server start --node_dir ~/home                        | in ~/home, not
-      ICON     | goloop server start --node_dir $DIRECTORY                    | assumed
-      ICON     | goloop server start --node_dir data                          | assumed
-      ICON     | goloop-in-docker --node_dir ~/goloop/data                    | assumed
-      ICON     | start-validator                                              | assumed
-      COMETBFT | cometbft start --home ~/home                                 | passed
-      COMETBFT | cometbft start --home ~/shared                               | passed
-      COMETBFT | cometbft start --home ~/own                                  | in ~/own/data, not
-      COMETBFT | cometbft start --home ~/own --db_dir ~/home/data             | passed
-      COMETBFT | cometbft start --home ~/home --db_dir other                  | in ~/home/other, not
-      COMETBFT | cometbft start --home ~/unmounted                            | assumed
-      ICON     | docker run -v ~/home/data:/d goloop --node_dir /d            | passed
-      ICON     | docker run --volume=~/home:/h:z -e GOLOOP_NODE_DIR=/h/data i | passed
-      ICON     | docker run -v ~/home:/h -e GOLOOP_NODE_DIR=/h/copy i         | in ~/home/copy, not
-      ICON     | docker run -v ~/own:~/home/data i --node_dir ~/home/data     | in ~/own, not
-      ICON     | docker run --mount type=bind,src=~/link,dst=/d i             | assumed
-      ICON     | docker run --mount type=bind,src=~/own,dst=/d i              | no container of the signer mounts
-      ICON     | docker run -v ~/own:/d -v ~/key.json:/d/k i --node_dir /d    | in ~/own, not
-      ICON     | docker run -v ~/own:/d -v ~/home/data:/d/k i --node_dir /d   | assumed
-      ICON     | docker run -v ~/own:/d --volumes-from other i                | assumed
-      ICON     | docker run -v chain:/d i --node_dir /d                       | assumed
-      ICON     | docker run $OPTIONS i                                        | assumed
-      ICON     | docker start validator                                       | assumed
-      COMETBFT | docker run -v ~/home:/c i start --home /c                    | passed
-      COMETBFT | docker run -v ~/own:/c -v ~/home/data:/c/data i --home /c    | passed
-      COMETBFT | docker run -v ~/own:/c i start --home /c                     | in ~/own/data, not
-      """)
+          ICON     | goloop server start --node_dir ~/home/data                   | passed
+          ICON     | goloop server start --node_dir=~/link/                       | passed
+          ICON     | goloop server start --node_dir ~/copy                        | in ~/copy, not in ~/home/data
+          ICON     | goloop server start --node_dir ~/home                        | in ~/home, not
+          ICON     | goloop server start --node_dir $DIRECTORY                    | assumed
+          ICON     | goloop server start --node_dir data                          | assumed
+          ICON     | goloop-in-docker --node_dir ~/goloop/data                    | assumed
+          ICON     | start-validator                                              | assumed
+          COMETBFT | cometbft start --home ~/home                                 | passed
+          COMETBFT | cometbft start --home ~/shared                               | passed
+          COMETBFT | cometbft start --home ~/own                                  | in ~/own/data, not
+          COMETBFT | cometbft start --home ~/own --db_dir ~/home/data             | passed
+          COMETBFT | cometbft start --home ~/home --db_dir other                  | in ~/home/other, not
+          COMETBFT | cometbft start --home ~/unmounted                            | assumed
+          ICON     | docker run -v ~/home/data:/d goloop --node_dir /d            | passed
+          ICON     | docker run --volume=~/home:/h:z -e GOLOOP_NODE_DIR=/h/data i | passed
+          ICON     | docker run -v ~/home:/h -e GOLOOP_NODE_DIR=/h/copy i         | in ~/home/copy, not
+          ICON     | docker run -v ~/own:~/home/data i --node_dir ~/home/data     | in ~/own, not
+          ICON     | docker run --mount type=bind,src=~/link,dst=/d i             | assumed
+          ICON     | docker run --mount type=bind,src=~/own,dst=/d i              | no container of the signer mounts
+          ICON     | docker run -v ~/own:/d -v ~/key.json:/d/k i --node_dir /d    | in ~/own, not
+          ICON     | docker run -v ~/own:/d -v ~/home/data:/d/k i --node_dir /d   | assumed
+          ICON     | docker run -v ~/own:/d --volumes-from other i                | assumed
+          ICON     | docker run -v chain:/d i --node_dir /d                       | assumed
+          ICON     | docker run $OPTIONS i                                        | assumed
+          ICON     | docker start validator                                       | assumed
+          COMETBFT | docker run -v ~/home:/c i start --home /c                    | passed
+          COMETBFT | docker run -v ~/own:/c -v ~/home/data:/c/data i --home /c    | passed
+          COMETBFT | docker run -v ~/own:/c i start --home /c                     | in ~/own/data, not
+          """)
   void readsACommand(DatabaseLayout layout, String command, String expected) {
     List<String> words = List.of(expand(command).split(" "));
     ProgramLaunch launch =
@@ -108,19 +108,19 @@ class DataDirectoryExaminerTest {
       delimiter = '|',
       textBlock =
           """
-      ~/home/data | volumes: ["~/home/data:/d:rw"], environment: {GOLOOP_NODE_DIR: /d}       | passed
-      ~/home/data | volumes: ["./home/data:/d"], command: "sh -c 'goloop --node_dir /d -v'"  | passed
-      ~/home/data | volumes: [{source: "~/own", target: /d}], command: [--node_dir, /d]      | in ~/own, not
-      ~/home/data | volumes: ["./own:/d"], environment: [GOLOOP_NODE_DIR=/d]                 | in ~/own, not
-      ~/home/data | volumes: ["./own:/d"]                                                    | no container
-      ~/home/data | volumes: ["./home/data:/d"]                                              | assumed
-      ~/home/data | volumes: ["own:/d"]                                                      | no container
-      ~/home/data | volumes: ["outside:/d"]                                                  | assumed
-      ~/home/data | volumes_from: [exporter]                                                 | assumed
-      ~/absent    | volumes: ["./own:/d"]                                                    | assumed
-      ~/volumes/follower_chain/_data | volumes: ["own:/d"], command: [--node_dir, /d]        | in the volume `validator_own`
-      ~/volumes/follower_chain/_data | volumes: ["common:/d"], command: [--node_dir, /d]     | passed
-      """)
+          ~/home/data | volumes: ["~/home/data:/d:rw"], environment: {GOLOOP_NODE_DIR: /d}       | passed
+          ~/home/data | volumes: ["./home/data:/d"], command: "sh -c 'goloop --node_dir /d -v'"  | passed
+          ~/home/data | volumes: [{source: "~/own", target: /d}], command: [--node_dir, /d]      | in ~/own, not
+          ~/home/data | volumes: ["./own:/d"], environment: [GOLOOP_NODE_DIR=/d]                 | in ~/own, not
+          ~/home/data | volumes: ["./own:/d"]                                                    | no container
+          ~/home/data | volumes: ["./home/data:/d"]                                              | assumed
+          ~/home/data | volumes: ["own:/d"]                                                      | no container
+          ~/home/data | volumes: ["outside:/d"]                                                  | assumed
+          ~/home/data | volumes_from: [exporter]                                                 | assumed
+          ~/absent    | volumes: ["./own:/d"]                                                    | assumed
+          ~/volumes/follower_chain/_data | volumes: ["own:/d"], command: [--node_dir, /d]        | in the volume `validator_own`
+          ~/volumes/follower_chain/_data | volumes: ["common:/d"], command: [--node_dir, /d]     | passed
+          """)
   void readsAProject(String directory, String service, String expected) {
     String text =
         """

@@ -23,10 +23,9 @@ public record FakeSystemctl(Path enabledUnits) implements ProgramRunner {
     List<String> enabled = readEnabledUnits();
     String output =
         command.subList(command.indexOf("--") + 1, command.size()).stream()
-            .map(
-                unit ->
-                    "Names=%s\nUnitFileState=%s\n"
-                        .formatted(unit, enabled.contains(unit) ? "enabled" : "disabled"))
+            .map(unit ->
+                "Names=%s\nUnitFileState=%s\n"
+                    .formatted(unit, enabled.contains(unit) ? "enabled" : "disabled"))
             .collect(Collectors.joining("\n"));
     whenEnded.accept(new ProgramResult(EndKind.EXITED, 0, output, "", Duration.ZERO));
     return () -> {};

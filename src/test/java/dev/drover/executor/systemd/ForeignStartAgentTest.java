@@ -125,11 +125,10 @@ class ForeignStartAgentTest {
     Path permit = StartPermits.fileOf(dropIns, "a.service");
     CompletableFuture<Boolean> wasValid = new CompletableFuture<>();
     Thread granter =
-        new Thread(
-            () -> {
-              new StartPermits(dropIns).grant("a.service");
-              wasValid.complete(Files.exists(permit));
-            });
+        new Thread(() -> {
+          new StartPermits(dropIns).grant("a.service");
+          wasValid.complete(Files.exists(permit));
+        });
     granter.start();
     granter.join();
     assertThat(TestPrograms.await(wasValid)).isTrue();

@@ -75,11 +75,11 @@ class SignerDatabaseTest {
       delimiter = '|',
       textBlock =
           """
-      EnvironmentFile=/run/chain/variables | /run/chain/client                            | /run/chain/own
-      Type=simple  | /usr/bin/docker run --name client OPTIONS busybox /client            | /data of its container
-      Type=oneshot | /usr/bin/podman run -d --name client OPTIONS busybox /client         | /data of its container
-      Type=oneshot | /usr/bin/docker-compose -p client -f /run/chain/docker-compose.yml up -d | /data of its container
-      """)
+          EnvironmentFile=/run/chain/variables | /run/chain/client                            | /run/chain/own
+          Type=simple  | /usr/bin/docker run --name client OPTIONS busybox /client            | /data of its container
+          Type=oneshot | /usr/bin/podman run -d --name client OPTIONS busybox /client         | /data of its container
+          Type=oneshot | /usr/bin/docker-compose -p client -f /run/chain/docker-compose.yml up -d | /data of its container
+          """)
   void findsTheDatabaseOfAUnit(String setting, String command, String shown) throws Exception {
     Files.writeString(
         SYSTEMD.runDirectory().resolve("systemd/system/client.service"),

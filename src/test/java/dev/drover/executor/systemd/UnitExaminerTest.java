@@ -88,11 +88,11 @@ class UnitExaminerTest {
       delimiter = '|',
       textBlock =
           """
-      ExecStartPre=[/bin/true --keys x]                                        | true
-      ExecStartPre=[/bin/echo /bin/true]                                       | true
-      ExecStartPre=[/bin/echo /bin/true2]                                      | false
-      ExecStartPost=[/bin/true]                                                | false
-      """)
+          ExecStartPre=[/bin/true --keys x]                                        | true
+          ExecStartPre=[/bin/echo /bin/true]                                       | true
+          ExecStartPre=[/bin/echo /bin/true2]                                      | false
+          ExecStartPost=[/bin/true]                                                | false
+          """)
   void signerMustRunItsWatermarkBeforeItStarts(String unit, boolean isProtected) {
     assertThat(examine(unit, "", "/bin/true"))
         .map(Defect::reason)
@@ -105,20 +105,20 @@ class UnitExaminerTest {
       delimiter = '|',
       textBlock =
           """
-      LoadState=masked | `app.service` is masked
-      LoadState=not-found | `app.service` does not exist
-      LoadState=bad-setting | cannot load
-      FragmentPath=~/removed | the unit file
-      ExecStart=[~/app --token abc] | app` does not exist
-      ExecStartPre=[~] | is not executable
-      ExecStart=[no-such-program] | is not installed
-      ExecStart=[/bin/sh ~/run.sh] | run.sh` does not exist
-      EnvironmentFiles=~/key (ignore_errors=no) | the environment file
-      WorkingDirectory=~/data | the working directory
-      ReadWritePaths=/usr ~/data -~/optional | in `ReadWritePaths=`, the path
-      BindReadOnlyPaths=~/keys:/etc/keys:rbind | keys` does not exist
-      Requires=other.service | `other.service` is masked
-      """)
+          LoadState=masked | `app.service` is masked
+          LoadState=not-found | `app.service` does not exist
+          LoadState=bad-setting | cannot load
+          FragmentPath=~/removed | the unit file
+          ExecStart=[~/app --token abc] | app` does not exist
+          ExecStartPre=[~] | is not executable
+          ExecStart=[no-such-program] | is not installed
+          ExecStart=[/bin/sh ~/run.sh] | run.sh` does not exist
+          EnvironmentFiles=~/key (ignore_errors=no) | the environment file
+          WorkingDirectory=~/data | the working directory
+          ReadWritePaths=/usr ~/data -~/optional | in `ReadWritePaths=`, the path
+          BindReadOnlyPaths=~/keys:/etc/keys:rbind | keys` does not exist
+          Requires=other.service | `other.service` is masked
+          """)
   void findsDefect(String unit, String reason) {
     assertThat(examine(unit, "LoadState=masked"))
         .map(Defect::reason)
@@ -133,20 +133,20 @@ class UnitExaminerTest {
       delimiter = '|',
       textBlock =
           """
-      ExecStart=[sh -c true] | ''
-      EnvironmentFiles=~/key (ignore_errors=yes) | ''
-      EnvironmentFiles=/run/app/key (ignore_errors=no) | ''
-      WorkingDirectory=/var/lib/no-such-app & StateDirectory=no-such-app | ''
-      ExecStartPre=[/bin/cp /bin/true ~/app] & ExecStart=[~/app] | ''
-      ExecStart=[~/app] & RootDirectory=/srv/jail | ''
-      ExecStart=[~/bin/app] & BindPaths=/opt:~/bin:rbind | ''
-      ExecStart=[~/disk/app] & Requires=other.service | Where=~/disk
-      EnvironmentFiles=~/key (ignore_errors=no) & Wants=other.service | ExecStart=[/bin/touch ~/key]
-      Wants=other.service | LoadState=masked
-      ReadWritePaths=-~/data /run/app | ''
-      ReadWritePaths=/var/lib/no-such-app/db & StateDirectory=no-such-app | ''
-      ReadWritePaths=~/data & ExecStartPre=[/bin/mkdir -p ~/data] | ''
-      """)
+          ExecStart=[sh -c true] | ''
+          EnvironmentFiles=~/key (ignore_errors=yes) | ''
+          EnvironmentFiles=/run/app/key (ignore_errors=no) | ''
+          WorkingDirectory=/var/lib/no-such-app & StateDirectory=no-such-app | ''
+          ExecStartPre=[/bin/cp /bin/true ~/app] & ExecStart=[~/app] | ''
+          ExecStart=[~/app] & RootDirectory=/srv/jail | ''
+          ExecStart=[~/bin/app] & BindPaths=/opt:~/bin:rbind | ''
+          ExecStart=[~/disk/app] & Requires=other.service | Where=~/disk
+          EnvironmentFiles=~/key (ignore_errors=no) & Wants=other.service | ExecStart=[/bin/touch ~/key]
+          Wants=other.service | LoadState=masked
+          ReadWritePaths=-~/data /run/app | ''
+          ReadWritePaths=/var/lib/no-such-app/db & StateDirectory=no-such-app | ''
+          ReadWritePaths=~/data & ExecStartPre=[/bin/mkdir -p ~/data] | ''
+          """)
   void acceptsWhatAStartProvidesOrDoesNotNeed(String unit, String dependency) {
     assertThat(examine(unit, dependency)).isEmpty();
   }
@@ -182,13 +182,13 @@ class UnitExaminerTest {
       delimiter = '|',
       textBlock =
           """
-      '' | is empty
-      echo started | is neither a program nor a script
-      '#!/bin/sh<CR><LF>' | has Windows line endings
-      '#!/usr/bin/env sh<CR><LF>' | has Windows line endings
-      '#!/no/python<LF>' | the interpreter `/no/python` does not exist
-      '#!/usr/bin/env no-such-python<LF>' | the interpreter `no-such-python` of
-      """)
+          '' | is empty
+          echo started | is neither a program nor a script
+          '#!/bin/sh<CR><LF>' | has Windows line endings
+          '#!/usr/bin/env sh<CR><LF>' | has Windows line endings
+          '#!/no/python<LF>' | the interpreter `/no/python` does not exist
+          '#!/usr/bin/env no-such-python<LF>' | the interpreter `no-such-python` of
+          """)
   void findsAFileThatTheKernelWouldNotRun(String content, String reason) throws IOException {
     writeProgram(content.replace("<CR>", "\r").replace("<LF>", "\n"));
     assertThat(examine("ExecStart=[~/app]", ""))

@@ -19,18 +19,17 @@ class CibConformanceTest {
   @TestFactory
   Stream<DynamicTest> readsAndWritesEveryCase() throws IOException {
     return ConformanceCases.inputs().stream()
-        .map(
-            file ->
-                DynamicTest.dynamicTest(
-                    file.getFileName().toString(),
-                    () -> {
-                      ClusterState state = TestCibFiles.read(file);
-                      boolean nodes = !state.configuration().nodes().isEmpty();
-                      assertTrue(
-                          nodes || !state.configuration().resources().isEmpty(),
-                          "something is configured");
-                      assertReadsBack(state);
-                    }));
+        .map(file ->
+            DynamicTest.dynamicTest(
+                file.getFileName().toString(),
+                () -> {
+                  ClusterState state = TestCibFiles.read(file);
+                  boolean nodes = !state.configuration().nodes().isEmpty();
+                  assertTrue(
+                      nodes || !state.configuration().resources().isEmpty(),
+                      "something is configured");
+                  assertReadsBack(state);
+                }));
   }
 
   private static void assertReadsBack(ClusterState state) throws IOException, InputException {

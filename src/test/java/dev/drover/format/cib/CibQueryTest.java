@@ -56,7 +56,8 @@ class CibQueryTest {
         <xpath-query>
           <nvpair id="status-n1-rmq-node" name="rmq-node" value="rabbit@n1"/>
           <nvpair id="status-n2-rmq-node" name="rmq-node" value="rabbit@n2"/>
-        </xpath-query>""",
+        </xpath-query>\
+        """,
         String.valueOf(find("//node_state[@crmd='online']//nvpair[@name='rmq-node']")));
   }
 

@@ -45,7 +45,8 @@ class CibWarningsTest {
           <nvpair id="4" name="last-lrm-refresh" value="1"/>
         </cluster_property_set><cluster_property_set id="SAPHanaSR">
           <nvpair id="5" name="hana_site_hook" value="SOK"/>
-        </cluster_property_set></crm_config>""");
+        </cluster_property_set></crm_config>\
+        """);
     assertEquals(
         List.of(
             "c:3:3: found `no-quorom-policy`, expected the name of an option (cluster)"
@@ -64,7 +65,8 @@ class CibWarningsTest {
               <op id="b" name="monitor" interval="-10s" role="Promoted"/>
               <op id="c" name="start" interval="0" timeout="1h30m"/>
               <op id="d" name="stop" interval="0s" on-fial="block"/>
-            </operations>"""));
+            </operations>\
+            """));
     assertEquals(5, warnings.size(), warnings::toString);
     assertTrue(warnings.get(0).startsWith("c:4:3: found `abc`, expected an interval"));
     assertTrue(
@@ -86,7 +88,8 @@ class CibWarningsTest {
                 <operations>
                   <op id="a" name="monitor" interval="60s"/>
                   <op id="b" name="monitor" interval="1min" timeout="20s"/>
-                </operations>"""));
+                </operations>\
+                """));
     assertEquals(
         List.of("a"),
         configuration.resources().get(0).operations().stream().map(OperationConfig::id).toList());

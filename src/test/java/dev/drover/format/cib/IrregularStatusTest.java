@@ -25,9 +25,10 @@ class IrregularStatusTest {
 
   private static String entry(String id, String operation, int callId, int exitCode) {
     return """
-        <lrm_resource id="web" class="ocf" provider="x" type="A">
-          <lrm_rsc_op id="%s" operation="%s" interval="0" call-id="%d" op-status="0" rc-code="%d"/>
-        </lrm_resource>"""
+    <lrm_resource id="web" class="ocf" provider="x" type="A">
+      <lrm_rsc_op id="%s" operation="%s" interval="0" call-id="%d" op-status="0" rc-code="%d"/>
+    </lrm_resource>\
+    """
         .formatted(id, operation, callId, exitCode);
   }
 
@@ -54,7 +55,8 @@ class IrregularStatusTest {
                 <lrm_rsc_op operation="start" op-status="0" rc-code="0"/>
               </lrm_resource>
             </lrm_resources></lrm></node_state>
-            <tickets><ticket_state granted="true"/></tickets>""");
+            <tickets><ticket_state granted="true"/></tickets>\
+            """);
     assertEquals(List.of(1, 3, 5, 8), warnedLines);
     assertEquals(1, status.nodes().size());
     assertEquals(1, status.nodes().get(0).history().size());

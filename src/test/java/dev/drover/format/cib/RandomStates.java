@@ -136,16 +136,15 @@ final class RandomStates {
         upToTwo(this::ticket),
         upToTwo(this::settingSet),
         upToTwo(this::settingSet),
-        upToTwo(
-            () ->
-                new FencingLevel(
-                    id(),
-                    valueOrNull(() -> "n1"),
-                    valueOrNull(() -> "n.*"),
-                    valueOrNull(() -> "rack"),
-                    valueOrNull(() -> "1"),
-                    1 + random.nextInt(9),
-                    List.of("fence"))),
+        upToTwo(() ->
+            new FencingLevel(
+                id(),
+                valueOrNull(() -> "n1"),
+                valueOrNull(() -> "n.*"),
+                valueOrNull(() -> "rack"),
+                valueOrNull(() -> "1"),
+                1 + random.nextInt(9),
+                List.of("fence"))),
         Map.of("tag", List.of("a", "b")),
         upToTwo(this::alert),
         null);
@@ -160,10 +159,9 @@ final class RandomStates {
         upToTwo(this::settingSet),
         hasAttributes ? Set.of(EventKind.NODES, EventKind.ATTRIBUTES) : EventKind.DEFAULT,
         hasAttributes ? List.of("rack", "standby") : List.of(),
-        upToTwo(
-            () ->
-                new Recipient(
-                    id(), oneOf(TEXTS), upToTwo(this::settingSet), upToTwo(this::settingSet))));
+        upToTwo(() ->
+            new Recipient(
+                id(), oneOf(TEXTS), upToTwo(this::settingSet), upToTwo(this::settingSet))));
   }
 
   private NodeConfig node() {
@@ -196,15 +194,14 @@ final class RandomStates {
 
   private ResourceConfig primitive(String name, @Nullable String template) {
     List<OperationConfig> operations =
-        upToTwo(
-            () ->
-                new OperationConfig(
-                    id(),
-                    "monitor",
-                    random.nextInt(1_000_000) + "s",
-                    values(),
-                    upToTwo(this::settingSet),
-                    upToTwo(this::settingSet)));
+        upToTwo(() ->
+            new OperationConfig(
+                id(),
+                "monitor",
+                random.nextInt(1_000_000) + "s",
+                values(),
+                upToTwo(this::settingSet),
+                upToTwo(this::settingSet)));
     return new ResourceConfig(
         name,
         ResourceKind.PRIMITIVE,
@@ -259,12 +256,11 @@ final class RandomStates {
 
   private LocationConstraint location() {
     List<LocationRule> rules =
-        upToTwo(
-            () ->
-                random.nextBoolean()
-                    ? new LocationRule(
-                        id(), score(), null, valueOrNull(() -> Role.UNPROMOTED), combination(2))
-                    : new LocationRule(id(), null, "weight", null, combination(1)));
+        upToTwo(() ->
+            random.nextBoolean()
+                ? new LocationRule(
+                    id(), score(), null, valueOrNull(() -> Role.UNPROMOTED), combination(2))
+                : new LocationRule(id(), null, "weight", null, combination(1)));
     return new LocationConstraint(
         id(),
         oneOf(NAMES),
@@ -332,13 +328,12 @@ final class RandomStates {
 
   private NodeState nodeState() {
     List<ResourceHistory> history =
-        upToTwo(
-            () ->
-                new ResourceHistory(
-                    oneOf(NAMES),
-                    valueOrNull(() -> new AgentId("stonith", null, "fence_dummy")),
-                    values(),
-                    upToTwo(this::operation)));
+        upToTwo(() ->
+            new ResourceHistory(
+                oneOf(NAMES),
+                valueOrNull(() -> new AgentId("stonith", null, "fence_dummy")),
+                values(),
+                upToTwo(this::operation)));
     // A node has one history for each resource; the reader combines repeated ones.
     if (history.size() == 2 && history.get(0).resource().equals(history.get(1).resource())) {
       history = history.subList(0, 1);

@@ -177,10 +177,9 @@ class ClusterStatusReportTest {
             scenario,
             asked ->
                 asked.decision().assessment().nodes().stream()
-                    .anyMatch(
-                        node ->
-                            node.leftRunningCondition() != RecoveryWaitCondition.NOTHING
-                                && (node.uncleanReason() != null) == unclean));
+                    .anyMatch(node ->
+                        node.leftRunningCondition() != RecoveryWaitCondition.NOTHING
+                            && (node.uncleanReason() != null) == unclean));
     String text = ClusterStatusReport.of(recorded.statusData(), Set.of());
     assertTrue(text.contains("Left Running:\n"), text);
     return text.substring(text.indexOf("Left Running:")).lines().skip(1).findFirst().orElse("");

@@ -25,31 +25,31 @@ class CheckSectionsTest {
       delimiter = '|',
       textBlock =
           """
-      checks: {http: "http://127.0.0.1"}               | a named check
-      checks: {up: {}}                                 | exactly one of
-      checks: {up: {http: localhost}}                  | a URL
-      checks: {up: {tcp: "127.0.0.1:99999"}}           | HOST:PORT
-      checks: {up: {tcp: "127.0.0.1:1", value: /a}}    | reads a value
-      checks: {up: {command: a, intervall: 1s}}        | did you mean `interval`
-      checks: {up: {command: a, interval: 0}}          | at least 100ms
-      checks: {up: {command: a, attribute: terminate}} | a name of your own
-      checks: {up: {http: "http://a:b@c/"}}            | set `user` and `password`
-      checks: {up: {http: "http://a:99999/"}}          | a port of at most 65535
-      checks: {up: {http: "http://a/b c"}}             | percent-encoded
-      checks: {up: {command: a, user: b}}              | only with `http`
-      checks: {up: {command: a, passes: 0}}            | an integer from 1
-      checks: {up: {http: "http://a", ca-file: /a}}    | begins with https://
-      checks: {up: {http: "https://a", ca-file: a}}    | absolute path
-      checks: {up: {http: "http://a", password: a}}    | only with `user`
-      checks: {up: {http: "http://a", user: a, token: b}}            | only one of
-      checks: {up: {http: "http://a", status: [200, 399-300]}}       | statuses from 200 to 599
-      checks: {up: {http: "http://a", token: "secret-file:a"}}       | before an absolute path
-      checks: {up: {http: "http://a", user: "secret-file:/a"}}       | before an absolute path
-      checks: {up: {http: "http://a", headers: {Content-Length: 1}}} | Drover sets this one
-      checks: {up: {http: "http://a", headers: {A: "b\\nC: d"}}}      | one line of ASCII
-      checks: {up: {http: "http://a", headers: [a]}}                 | headers as a map
-      roles: {promote: a, demote: b}                   | without `query`
-      """)
+          checks: {http: "http://127.0.0.1"}               | a named check
+          checks: {up: {}}                                 | exactly one of
+          checks: {up: {http: localhost}}                  | a URL
+          checks: {up: {tcp: "127.0.0.1:99999"}}           | HOST:PORT
+          checks: {up: {tcp: "127.0.0.1:1", value: /a}}    | reads a value
+          checks: {up: {command: a, intervall: 1s}}        | did you mean `interval`
+          checks: {up: {command: a, interval: 0}}          | at least 100ms
+          checks: {up: {command: a, attribute: terminate}} | a name of your own
+          checks: {up: {http: "http://a:b@c/"}}            | set `user` and `password`
+          checks: {up: {http: "http://a:99999/"}}          | a port of at most 65535
+          checks: {up: {http: "http://a/b c"}}             | percent-encoded
+          checks: {up: {command: a, user: b}}              | only with `http`
+          checks: {up: {command: a, passes: 0}}            | an integer from 1
+          checks: {up: {http: "http://a", ca-file: /a}}    | begins with https://
+          checks: {up: {http: "https://a", ca-file: a}}    | absolute path
+          checks: {up: {http: "http://a", password: a}}    | only with `user`
+          checks: {up: {http: "http://a", user: a, token: b}}            | only one of
+          checks: {up: {http: "http://a", status: [200, 399-300]}}       | statuses from 200 to 599
+          checks: {up: {http: "http://a", token: "secret-file:a"}}       | before an absolute path
+          checks: {up: {http: "http://a", user: "secret-file:/a"}}       | before an absolute path
+          checks: {up: {http: "http://a", headers: {Content-Length: 1}}} | Drover sets this one
+          checks: {up: {http: "http://a", headers: {A: "b\\nC: d"}}}      | one line of ASCII
+          checks: {up: {http: "http://a", headers: [a]}}                 | headers as a map
+          roles: {promote: a, demote: b}                   | without `query`
+          """)
   void rejectsMistakesWithTheirPosition(String keys, String message) {
     assertThatThrownBy(() -> read(keys)).hasMessageContainingAll("c.yaml:2:", message);
   }
@@ -71,7 +71,8 @@ class CheckSectionsTest {
         .containsExactly(
             """
             {"jsonrpc": "2.0", "id": 1, "method": "a\\"b", \
-            "params": ["latest", false, "7", null, "0x1", ""]}""");
+            "params": ["latest", false, "7", null, "0x1", ""]}\
+            """);
   }
 
   @Test
@@ -92,7 +93,8 @@ class CheckSectionsTest {
             """
             checks: {a: {command: "curl -u ann:hidden1 http://a"}, b: {command: "mysqladmin -phidden2 ping"},
               c: {http: "http://a", user: ann, password: hidden3, headers: {X-Auth: hidden4, Host: shop}}},
-              roles: {promote: "redis-cli -a hidden5 x", demote: "y hidden6", query: "z hidden7"}""");
+              roles: {promote: "redis-cli -a hidden5 x", demote: "y hidden6", query: "z hidden7"}\
+            """);
     assertThat(
             ClusterFileWriter.write(
                 Secrets.replace(configuration, Secrets.WITHOUT_METADATA, secret -> Secrets.MASK)))

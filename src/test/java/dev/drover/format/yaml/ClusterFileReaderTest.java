@@ -80,25 +80,25 @@ class ClusterFileReaderTest {
   void readsEveryKindOfConstraint() throws InputException {
     Configuration configuration =
         read("""
-                nodes: {a: {attributes: {rack: r1}}, b: }
-                resources:
-                  - {primitive: x, agent: ocf:pacemaker:Dummy}
-                  - {primitive: y, agent: ocf:pacemaker:Dummy}
-                  - clone: z
-                    options: {promotable: true, promoted-max: 1}
-                    of: {primitive: inner, agent: ocf:pacemaker:Stateful}
-                tags: {both: [x, y]}
-                constraints:
-                  - {locate: x, on: a, score: 50}
-                  - {locate: z, where: {attribute: rack, is: r1}, score: INFINITY, role: Promoted}
-                  - {locate-pattern: "[xy]", on: b, score: -10, discovery: never}
-                  - {colocate: x, with: z, with-role: Promoted, score: 10, influence: false, id: follow}
-                  - colocate-sets: [[x, y], {resources: [z], role: Promoted, sequential: false}]
-                    score: INFINITY
-                  - {order: [promote z, start x], kind: Optional, symmetrical: false}
-                  - order-sets: [{resources: [x, y], require-all: false, sequential: false}, [z]]
-                  - {ticket: T, resource: both, loss-policy: fence}
-                """)
+        nodes: {a: {attributes: {rack: r1}}, b: }
+        resources:
+          - {primitive: x, agent: ocf:pacemaker:Dummy}
+          - {primitive: y, agent: ocf:pacemaker:Dummy}
+          - clone: z
+            options: {promotable: true, promoted-max: 1}
+            of: {primitive: inner, agent: ocf:pacemaker:Stateful}
+        tags: {both: [x, y]}
+        constraints:
+          - {locate: x, on: a, score: 50}
+          - {locate: z, where: {attribute: rack, is: r1}, score: INFINITY, role: Promoted}
+          - {locate-pattern: "[xy]", on: b, score: -10, discovery: never}
+          - {colocate: x, with: z, with-role: Promoted, score: 10, influence: false, id: follow}
+          - colocate-sets: [[x, y], {resources: [z], role: Promoted, sequential: false}]
+            score: INFINITY
+          - {order: [promote z, start x], kind: Optional, symmetrical: false}
+          - order-sets: [{resources: [x, y], require-all: false, sequential: false}, [z]]
+          - {ticket: T, resource: both, loss-policy: fence}
+        """)
             .configuration();
     assertEquals("x-on-a", configuration.locations().get(0).id());
     assertEquals(
@@ -118,16 +118,16 @@ class ClusterFileReaderTest {
   void readsConditionalSettings() throws InputException {
     List<SettingSet> sets =
         read("""
-                nodes: [a]
-                resources:
-                  - primitive: x
-                    agent: ocf:pacemaker:Dummy
-                    options:
-                      - when: {date: {during: {hours: 9-16, weekdays: 1-5}}}
-                        score: 2
-                        values: {resource-stickiness: INFINITY}
-                      - values: {resource-stickiness: 0}
-                """)
+        nodes: [a]
+        resources:
+          - primitive: x
+            agent: ocf:pacemaker:Dummy
+            options:
+              - when: {date: {during: {hours: 9-16, weekdays: 1-5}}}
+                score: 2
+                values: {resource-stickiness: INFINITY}
+              - values: {resource-stickiness: 0}
+        """)
             .configuration()
             .resources()
             .get(0)

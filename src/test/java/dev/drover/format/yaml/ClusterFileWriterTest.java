@@ -245,7 +245,8 @@ class ClusterFileWriterTest {
         """
         <cib validate-with="pacemaker-3.0"><configuration><crm_config/><nodes/><resources>
           <master id="ms-db"><primitive id="db" class="ocf" provider="test" type="db"/></master>
-        </resources><constraints/></configuration><status/></cib>""";
+        </resources><constraints/></configuration><status/></cib>\
+        """;
     assertThat(
             ClusterFileWriter.write(
                 CibReader.read(

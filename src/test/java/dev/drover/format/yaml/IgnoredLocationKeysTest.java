@@ -50,10 +50,10 @@ class IgnoredLocationKeysTest {
 
   private static String clusterWith(String locationKeys) {
     return """
-        nodes: [a]
-        resources: [{primitive: web, agent: "systemd:web"}]
-        constraints: [{locate: web, %s}]
-        """
+    nodes: [a]
+    resources: [{primitive: web, agent: "systemd:web"}]
+    constraints: [{locate: web, %s}]
+    """
         .formatted(locationKeys);
   }
 }

@@ -88,7 +88,8 @@ class TypingMistakesTest {
         """
         - {order: [web, db]}
           - {order: [db, mail]}
-          - {order: [mail, web], id: last}""";
+          - {order: [mail, web], id: last}\
+        """;
     String text = CLUSTER.formatted("", orders);
     assertEquals(
         "c:12:5: found the order `web → db → mail → web`, expected no cycle, because nothing in it can start: remove or change one of `web-then-db` (line 10), `db-then-mail` (line 11),"

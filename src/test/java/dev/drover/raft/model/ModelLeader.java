@@ -76,10 +76,8 @@ final class ModelLeader {
       return;
     }
     if (!log.voters()
-        .isMajority(
-            name ->
-                name.equals(node.name)
-                    || hasResponded(name, timeout.multipliedBy(3).dividedBy(2)))) {
+        .isMajority(name ->
+            name.equals(node.name) || hasResponded(name, timeout.multipliedBy(3).dividedBy(2)))) {
       node.stepDownWithoutMajority();
       return;
     }
@@ -220,9 +218,8 @@ final class ModelLeader {
       endVoterChange();
       running.done().complete(null);
     } else if (running.voters().stream()
-        .allMatch(
-            member ->
-                voters.contains(member.name()) || matchIndex(member.name()) >= log.votersIndex())) {
+        .allMatch(member ->
+            voters.contains(member.name()) || matchIndex(member.name()) >= log.votersIndex())) {
       add(null, new ModelLog.Voters(running.voters(), voters.current()));
     } else if (time.millis() >= running.deadlineMillis() && !isAnyStoringSlowly(running)) {
       endVoterChange();
@@ -258,10 +255,9 @@ final class ModelLeader {
     hasEnded = true;
     pendingAppends
         .values()
-        .forEach(
-            pending ->
-                pending.completeExceptionally(
-                    new UncertainAppendException("the leader has stepped down")));
+        .forEach(pending ->
+            pending.completeExceptionally(
+                new UncertainAppendException("the leader has stepped down")));
     if (change != null) {
       change.done().completeExceptionally(new IOException("the leader has stepped down"));
     }

@@ -378,13 +378,12 @@ final class ModelNode implements RaftNode, GroupView {
       respond(request, true, Math.min(matchIndex, log.syncedIndex));
       return;
     }
-    afterSync(
-        () -> {
-          if (log.term == request.term()) {
-            commit(Math.min(request.commitIndex(), matchIndex));
-            respond(request, true, matchIndex);
-          }
-        });
+    afterSync(() -> {
+      if (log.term == request.term()) {
+        commit(Math.min(request.commitIndex(), matchIndex));
+        respond(request, true, matchIndex);
+      }
+    });
   }
 
   private void respond(AppendRequest request, boolean isSuccess, int index) {

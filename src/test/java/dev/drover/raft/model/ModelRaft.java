@@ -129,9 +129,8 @@ public final class ModelRaft {
   /** Returns whether members are a majority of the latest voters, counting those with the log. */
   public boolean isMajority(Set<String> members) {
     return latestLog()
-        .map(
-            latest ->
-                latest.voters().isMajority(name -> members.contains(name) && hasLatestLog(name)))
+        .map(latest ->
+            latest.voters().isMajority(name -> members.contains(name) && hasLatestLog(name)))
         .orElse(false);
   }
 
@@ -196,9 +195,8 @@ public final class ModelRaft {
         .filter(voters -> voters.current().size() + voters.previous().size() == 5)
         .flatMap(voters -> Stream.of(voters.current(), voters.previous()))
         .filter(voters -> voters.size() == 2 && voters.stream().noneMatch(RaftMember::isWitness))
-        .anyMatch(
-            pair ->
-                pair.stream().map(RaftMember::name).allMatch(List.of(member, partner)::contains));
+        .anyMatch(pair ->
+            pair.stream().map(RaftMember::name).allMatch(List.of(member, partner)::contains));
   }
 
   /** Returns which log a member has open. */

@@ -33,10 +33,8 @@ class PackagedOutlinesTest {
 
   private static List<List<Object>> contentOf(List<RuleOutline> rules) {
     return rules.stream()
-        .map(
-            rule ->
-                List.<Object>of(
-                    rule.name(), rule.file().name(), rule.conditions(), rule.conclusions()))
+        .map(rule ->
+            List.<Object>of(rule.name(), rule.file().name(), rule.conditions(), rule.conclusions()))
         .toList();
   }
 }

@@ -25,9 +25,8 @@ class SuspiciousRuleFinderTest {
     // Unchanged files would not be checked.
     List<RuleFile> changedFiles =
         SHIPPED.files().stream()
-            .map(
-                file ->
-                    new RuleFile(file.stage(), file.name(), file.displayPath(), file.text() + "\n"))
+            .map(file ->
+                new RuleFile(file.stage(), file.name(), file.displayPath(), file.text() + "\n"))
             .toList();
     assertEquals(List.of(), describe(new RuleFolder(SHIPPED.path(), changedFiles)));
   }

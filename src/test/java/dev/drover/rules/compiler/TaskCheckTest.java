@@ -134,10 +134,8 @@ class TaskCheckTest {
     List<RuleProblem> problems = new ArrayList<>();
     RuleFolder folder = RuleCompiler.translate(folder(when, then));
     RuleCompiler.rulesOf(RuleCompiler.parse(folder, problems))
-        .forEach(
-            rule ->
-                TaskCheck.check(
-                    rule, VOCABULARY, new ProblemLocator(folder.files().get(0)), problems));
+        .forEach(rule ->
+            TaskCheck.check(rule, VOCABULARY, new ProblemLocator(folder.files().get(0)), problems));
     return problems;
   }
 }

@@ -90,14 +90,13 @@ class ConditionDifferentialTest {
 
   static RuleEngine compile(Path folder, Map<String, GeneratedRule> rules) {
     StringBuilder text = new StringBuilder("import java.util.Arrays;\n" + PARTS);
-    rules.forEach(
-        (name, rule) ->
-            text.append(
-                RuleFolderWriter.ruleText(
-                    name,
-                    "  " + rule.conditions().text(),
-                    "  insertLogical(new Matched(\"%s\", Arrays.asList(new Object[] {%s})));"
-                        .formatted(name, String.join(", ", rule.variables())))));
+    rules.forEach((name, rule) ->
+        text.append(
+            RuleFolderWriter.ruleText(
+                name,
+                "  " + rule.conditions().text(),
+                "  insertLogical(new Matched(\"%s\", Arrays.asList(new Object[] {%s})));"
+                    .formatted(name, String.join(", ", rule.variables())))));
     return TestRuleEngines.loadUncached(
         RuleFolderWriter.writeFolder(folder, STAGE + "/generated.drl", text.toString()));
   }
@@ -119,18 +118,17 @@ class ConditionDifferentialTest {
           found.computeIfAbsent(match.rule(), none -> new TreeSet<>()).add(format(match.values()));
         }
         List<Item> present = items.subList(0, count);
-        rules.forEach(
-            (name, rule) -> {
-              Set<String> expected = findMatches(rule, present);
-              Set<String> actual = found.getOrDefault(name, Set.of());
-              if (!expected.equals(actual)) {
-                differences.putIfAbsent(
-                    name,
-                    "%s%n  of %s%n  Java:   %s%n  Drools: %s%n  for %s"
-                        .formatted(
-                            rule.conditions().text(), rule.variables(), expected, actual, present));
-              }
-            });
+        rules.forEach((name, rule) -> {
+          Set<String> expected = findMatches(rule, present);
+          Set<String> actual = found.getOrDefault(name, Set.of());
+          if (!expected.equals(actual)) {
+            differences.putIfAbsent(
+                name,
+                "%s%n  of %s%n  Java:   %s%n  Drools: %s%n  for %s"
+                    .formatted(
+                        rule.conditions().text(), rule.variables(), expected, actual, present));
+          }
+        });
       }
     }
   }

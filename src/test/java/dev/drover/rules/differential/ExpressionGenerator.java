@@ -227,11 +227,10 @@ final class ExpressionGenerator {
 
   private Expression in(Expression value, Type type) {
     List<Expression> elements =
-        Stream.generate(
-                () ->
-                    random.nextInt(4) > 0
-                        ? constant(type)
-                        : type == Type.TEXT ? text() : operand(NUMBERS))
+        Stream.generate(() ->
+                random.nextInt(4) > 0
+                    ? constant(type)
+                    : type == Type.TEXT ? text() : operand(NUMBERS))
             .limit(1 + random.nextInt(3))
             .toList();
     boolean isNegated = random.nextInt(3) == 0;

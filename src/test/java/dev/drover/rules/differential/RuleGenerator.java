@@ -148,11 +148,10 @@ final class RuleGenerator {
               + (test != null
                   ? test.text()
                   : value.textAt(random.nextBoolean() ? Level.OPERAND : Level.SUM)));
-      steps.add(
-          matches ->
-              matches
-                  .filter(values -> test == null || test.test(values))
-                  .map(values -> with(values, name, value.evaluate(values))));
+      steps.add(matches ->
+          matches
+              .filter(values -> test == null || test.test(values))
+              .map(values -> with(values, name, value.evaluate(values))));
       added.addAll(variable(name, value.type()));
     }
     scope.addAll(added);
@@ -221,12 +220,11 @@ final class RuleGenerator {
         "forall(" + each.text + " " + required.text + ")",
         (facts, values) ->
             Stream.of(values)
-                .filter(
-                    same ->
-                        each.matches
-                            .apply(facts, same)
-                            .allMatch(
-                                one -> required.matches.apply(facts, one).findAny().isPresent())));
+                .filter(same ->
+                    each.matches
+                        .apply(facts, same)
+                        .allMatch(
+                            one -> required.matches.apply(facts, one).findAny().isPresent())));
   }
 
   private Condition or(List<Expression> scope) {

@@ -119,13 +119,12 @@ class CopyConversionTest {
       assertThat(builtIn.stream().map(RuleDescription::name))
           .containsAll(
               release.fingerprints().keySet().stream()
-                  .flatMap(
-                      name ->
-                          RetiredRules.contains(name)
-                              ? Stream.concat(
-                                  RetiredRules.ownSuccessorsOf(name).stream(),
-                                  RetiredRules.sharedSuccessorsOf(name).stream())
-                              : Stream.of(history.successorOf(name)))
+                  .flatMap(name ->
+                      RetiredRules.contains(name)
+                          ? Stream.concat(
+                              RetiredRules.ownSuccessorsOf(name).stream(),
+                              RetiredRules.sharedSuccessorsOf(name).stream())
+                          : Stream.of(history.successorOf(name)))
                   .toList());
     }
   }

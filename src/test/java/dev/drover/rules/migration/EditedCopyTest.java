@@ -62,11 +62,9 @@ class EditedCopyTest {
     return new RuleFolder(
         copy.path(),
         copy.files().stream()
-            .map(
-                file ->
-                    RuleCatalogue.withEditedRules(
-                        file,
-                        rule -> rule.name().equals(name) ? edit.apply(rule.text()) : rule.text()))
+            .map(file ->
+                RuleCatalogue.withEditedRules(
+                    file, rule -> rule.name().equals(name) ? edit.apply(rule.text()) : rule.text()))
             .toList());
   }
 

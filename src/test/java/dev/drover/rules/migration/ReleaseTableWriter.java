@@ -51,13 +51,12 @@ public final class ReleaseTableWriter {
       }
     }
     printRow("rule", "successor", releases.stream().map(path -> path.getFileName().toString()));
-    rows.forEach(
-        (name, fingerprints) ->
-            printRow(
-                name,
-                SUCCESSORS.getOrDefault(name, ""),
-                releases.stream()
-                    .map(each -> String.join(",", fingerprints.getOrDefault(each, Set.of())))));
+    rows.forEach((name, fingerprints) ->
+        printRow(
+            name,
+            SUCCESSORS.getOrDefault(name, ""),
+            releases.stream()
+                .map(each -> String.join(",", fingerprints.getOrDefault(each, Set.of())))));
   }
 
   private static void printRow(String name, String successor, Stream<String> releases) {

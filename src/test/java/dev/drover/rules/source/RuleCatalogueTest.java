@@ -28,7 +28,8 @@ class RuleCatalogueTest {
                   Seen(online, $node : node)
                 then
                   insertLogical(new Usable($node));
-                end"""),
+                end\
+                """),
             new RuleDescription(
                 "2-fence",
                 "2-fence/fence.drl",
@@ -43,7 +44,8 @@ class RuleCatalogueTest {
                   accumulate(Usable($other : node); $spares : count($other); $spares > 0)
                 then
                   insertLogical(new Isolate($node, $spares.intValue()));
-                end""")),
+                end\
+                """)),
         catalogue.rules());
     assertEquals(List.of("1-assess", "2-fence"), catalogue.stages());
   }

@@ -84,9 +84,8 @@ class RuleProblemTest {
     assertEquals(
         List.of("6:32: node did you mean `node()`?", "6:41: spares did you mean `spares()`?"),
         problems(folder).stream()
-            .map(
-                one ->
-                    one.line() + ":" + one.column() + ": " + one.found() + " " + one.suggestion())
+            .map(one ->
+                one.line() + ":" + one.column() + ": " + one.found() + " " + one.suggestion())
             .toList());
   }
 

@@ -27,10 +27,9 @@ class ConstraintConformanceTest {
   @TestFactory
   Stream<DynamicTest> expandsEveryCase() throws IOException {
     return ConformanceCases.inputs().stream()
-        .map(
-            file ->
-                DynamicTest.dynamicTest(
-                    file.getFileName().toString(), () -> expand(TestCibFiles.read(file))));
+        .map(file ->
+            DynamicTest.dynamicTest(
+                file.getFileName().toString(), () -> expand(TestCibFiles.read(file))));
   }
 
   private static void expand(ClusterState state) {

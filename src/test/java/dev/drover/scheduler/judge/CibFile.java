@@ -151,9 +151,8 @@ final class CibFile {
   private void addValues(String element, String owner, Map<String, String> values) {
     String id = owner + "-" + element;
     add("<%s id='%s'>".formatted(element, id));
-    values.forEach(
-        (name, value) ->
-            add("<nvpair id='%s-%s' name='%s' value='%s'/>".formatted(id, name, name, value)));
+    values.forEach((name, value) ->
+        add("<nvpair id='%s-%s' name='%s' value='%s'/>".formatted(id, name, name, value)));
     add("</" + element + ">");
   }
 

@@ -102,10 +102,9 @@ final class GainSearch {
   private boolean risksNegativeScore(Placement placement) {
     return constraints.cluster.colocations.stream()
         .filter(each -> each.score() < 0 && each.primary() != gain.service().resource)
-        .anyMatch(
-            each ->
-                Preferences.sharesNode(each, placement)
-                    && !Preferences.sharesNode(each, outcome.after()));
+        .anyMatch(each ->
+            Preferences.sharesNode(each, placement)
+                && !Preferences.sharesNode(each, outcome.after()));
   }
 
   /** A healthy service that is stopped would start on a free node, and so evade goal 4. */
@@ -142,10 +141,9 @@ final class GainSearch {
     Outcome other = outcome.endingIn(placement);
     return Gain.missingIn(placement, constraints.services).stream()
         .filter(each -> outcome.dependencies().partOf(gain.service()).contains(each.service()))
-        .filter(
-            each ->
-                each.dependentsInTheWay(other).stream()
-                    .anyMatch(dependent -> placement.of(dependent).runs()))
+        .filter(each ->
+            each.dependentsInTheWay(other).stream()
+                .anyMatch(dependent -> placement.of(dependent).runs()))
         .anyMatch(each -> find(other, each, Cost.DEPENDENTS).isPresent());
   }
 }

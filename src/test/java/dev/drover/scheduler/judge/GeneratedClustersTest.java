@@ -62,10 +62,9 @@ class GeneratedClustersTest {
 
   private static Stream<DynamicTest> expectNoFindings(Tally tally) {
     return Stream.of(Kind.values())
-        .map(
-            kind ->
-                DynamicTest.dynamicTest(
-                    Cluster.lowerCase(kind),
-                    () -> assertThat(tally.seedsWith(kind)).as("seeds with %s", kind).isEmpty()));
+        .map(kind ->
+            DynamicTest.dynamicTest(
+                Cluster.lowerCase(kind),
+                () -> assertThat(tally.seedsWith(kind)).as("seeds with %s", kind).isEmpty()));
   }
 }

@@ -42,9 +42,8 @@ final class Judge {
       String text = service + (gain.isPromotion() ? " was demoted" : " was stopped");
       return better
           .or(() -> GainSearch.find(outcome, gain, Cost.UNHEALTHY_EQUALS))
-          .map(
-              placement ->
-                  new Finding(Kind.EVICTED, text + ", although it was healthy", placement));
+          .map(placement ->
+              new Finding(Kind.EVICTED, text + ", although it was healthy", placement));
     }
     String text = service + (gain.isPromotion() ? " could be promoted" : " could start");
     return better

@@ -74,10 +74,9 @@ final class NeedlessMoveSearch {
   private boolean mayNotCauseMove(Service service) {
     boolean isPrimary =
         dependencies.all().stream()
-            .anyMatch(
-                each ->
-                    each.primary().resource == service.resource
-                        && each.dependent().resource != service.resource);
+            .anyMatch(each ->
+                each.primary().resource == service.resource
+                    && each.dependent().resource != service.resource);
     // A higher priority may stop a resource, which then starts elsewhere.
     boolean mayStopIt =
         service.priority() > moved.priority() && outcome.constraints().cluster.usesCapacity();
@@ -100,11 +99,10 @@ final class NeedlessMoveSearch {
     boolean lacksInfluence =
         !service.isCritical
             || relations.stream()
-                .anyMatch(
-                    each ->
-                        each.dependent().resource == service.resource
-                            && !each.hasInfluence()
-                            && !outcome.healthy().of(each.dependent()).runs());
+                .anyMatch(each ->
+                    each.dependent().resource == service.resource
+                        && !each.hasInfluence()
+                        && !outcome.healthy().of(each.dependent()).runs());
     boolean isUnrelated = !dependencies.connectedWith(moved, any -> true).contains(service);
     return lacksInfluence
         || (outcome.isHeld(moved) && !unit.contains(service))

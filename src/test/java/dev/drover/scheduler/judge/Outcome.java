@@ -52,11 +52,10 @@ record Outcome(HardConstraints constraints, Placement before, Placement healthy,
   boolean isHeld(Service service) {
     Situation situation = constraints.situation;
     return healthy.of(service).nodes().stream()
-        .anyMatch(
-            node ->
-                service.resource.stickiness == INFINITY
-                    || situation.locationScore(service, Role.ANY, node) == INFINITY
-                    || situation.locationScore(service, Role.PROMOTED, node) == INFINITY);
+        .anyMatch(node ->
+            service.resource.stickiness == INFINITY
+                || situation.locationScore(service, Role.ANY, node) == INFINITY
+                || situation.locationScore(service, Role.PROMOTED, node) == INFINITY);
   }
 
   /**

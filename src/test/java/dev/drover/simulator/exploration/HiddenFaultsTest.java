@@ -172,10 +172,10 @@ class HiddenFaultsTest {
       delimiter = '|',
       textBlock =
           """
-      attribute: height                 | impaired
-      attribute: height, max-behind: 50 | moves to b
-      block-time: icon, max-behind: 1min | moves to b
-      """)
+          attribute: height                 | impaired
+          attribute: height, max-behind: 50 | moves to b
+          block-time: icon, max-behind: 1min | moves to b
+          """)
   void slowSignerGivesWayOnlyWithALimit(String keys, String effect) throws InputException {
     String check =
         ", checks: {head: {http: 'http://127.0.0.1:9000/', advances-within: 30s, interval: 5s, %s}}"

@@ -106,12 +106,11 @@ public final class HeadlessBrowser implements AutoCloseable {
   /** Returns the errors since the page was opened, and its requests to other folders. */
   public List<String> findProblems(String ownFolder) {
     return events.stream()
-        .filter(
-            event ->
-                isMethod(event, "Runtime.exceptionThrown")
-                    || isMethod(event, "Log.entryAdded")
-                    || isMethod(event, "Network.requestWillBeSent")
-                        && !event.at("/params/request/url").asText().startsWith(ownFolder))
+        .filter(event ->
+            isMethod(event, "Runtime.exceptionThrown")
+                || isMethod(event, "Log.entryAdded")
+                || isMethod(event, "Network.requestWillBeSent")
+                    && !event.at("/params/request/url").asText().startsWith(ownFolder))
         .map(JsonNode::toString)
         .toList();
   }
@@ -148,7 +147,8 @@ public final class HeadlessBrowser implements AutoCloseable {
                   element.scrollIntoView({block: 'center', inline: 'center'});
                   const box = element.getBoundingClientRect();
                   return JSON.stringify({x: box.x + box.width / 2, y: box.y + box.height / 2});
-                })()"""
+                })()\
+                """
                     .formatted(expression)));
     for (String type : List.of("mousePressed", "mouseReleased")) {
       call(

@@ -78,13 +78,11 @@ class SimulationPageTest {
     assertThat(data.get("occurrences"))
         .filteredOn(each -> each.get("text").asText().matches("(start|stop) \\w+service"))
         .hasSizeGreaterThan(3)
-        .allSatisfy(
-            action ->
-                assertThat(terminal)
-                    .anyMatch(
-                        line ->
-                            line.contains(action.get("text").asText())
-                                && line.endsWith(action.path("reason").asText("no reason"))));
+        .allSatisfy(action ->
+            assertThat(terminal)
+                .anyMatch(line ->
+                    line.contains(action.get("text").asText())
+                        && line.endsWith(action.path("reason").asText("no reason"))));
   }
 
   @Test
@@ -194,7 +192,8 @@ class SimulationPageTest {
           [...document.querySelectorAll('[role=gridcell], #events button')].filter((each) => {
             each.click();
             return document.getElementById('answer').textContent.length < 10;
-          }).map((each) => each.textContent).join()""";
+          }).map((each) => each.textContent).join()\
+          """;
       assertEquals("", browser.evaluate(withoutAnswer));
     }
   }
@@ -208,7 +207,8 @@ class SimulationPageTest {
         """
         [...document.querySelectorAll('#events td:first-child')].filter((cell) => cell.offsetParent)
           .filter((cell) => !cell.parentElement.textContent.includes('fence-pcmk'))
-          .map((cell) => cell.textContent).join()""";
+          .map((cell) => cell.textContent).join()\
+        """;
     try (HeadlessBrowser browser = startBrowser()) {
       assertEquals(List.of(), browser.open(page));
       assertEquals(timesOnTerminal(), browser.evaluate(timesOfRows));

@@ -54,10 +54,9 @@ class FailingStepsTest {
     Set<Sentence> failed = failedSentences();
     assertThat(
             FeatureSentences.shipped().all().stream()
-                .filter(
-                    each ->
-                        each.kind() == SentenceKind.EXPECTATION
-                            || !Collections.disjoint(keysOf(each), CHECKING_KEYS))
+                .filter(each ->
+                    each.kind() == SentenceKind.EXPECTATION
+                        || !Collections.disjoint(keysOf(each), CHECKING_KEYS))
                 .filter(each -> !failed.contains(each))
                 .map(each -> each.expression().getSource())
                 .filter(text -> !CHECK_NOTHING.contains(text)))
@@ -67,15 +66,14 @@ class FailingStepsTest {
 
   @Test
   void everyKeyOfAnExpectationHasFailed() {
-    ExpectationReader.EXPECTATION_KEYS.forEach(
-        (type, keys) ->
-            assertThat(
-                    failedSentences().stream()
-                        .map(FailingStepsTest::keysOf)
-                        .filter(used -> used.contains(type))
-                        .flatMap(Set::stream))
-                .as(ADVICE)
-                .contains(Stream.concat(Stream.of(type), keys.stream()).toArray(String[]::new)));
+    ExpectationReader.EXPECTATION_KEYS.forEach((type, keys) ->
+        assertThat(
+                failedSentences().stream()
+                    .map(FailingStepsTest::keysOf)
+                    .filter(used -> used.contains(type))
+                    .flatMap(Set::stream))
+            .as(ADVICE)
+            .contains(Stream.concat(Stream.of(type), keys.stream()).toArray(String[]::new)));
   }
 
   @Test
@@ -117,11 +115,10 @@ class FailingStepsTest {
   private static Set<Sentence> failedSentences() {
     return failures.keySet().stream()
         .map(line -> feature.lines().get(line - 1).strip().split(" ", 2)[1])
-        .flatMap(
-            text ->
-                FeatureSentences.shipped().all().stream()
-                    .filter(each -> each.expression().match(text) != null)
-                    .limit(1))
+        .flatMap(text ->
+            FeatureSentences.shipped().all().stream()
+                .filter(each -> each.expression().match(text) != null)
+                .limit(1))
         .collect(Collectors.toSet());
   }
 

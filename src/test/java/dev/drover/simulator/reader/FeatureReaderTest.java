@@ -109,13 +109,12 @@ class FeatureReaderTest {
             "node2 comes up: web runs on node3",
             "no event: the cluster does nothing"),
         scenario.steps().stream()
-            .map(
-                step ->
-                    step.description()
-                        + ": "
-                        + step.expectations().stream()
-                            .map(Expectation::description)
-                            .collect(Collectors.joining(", ")))
+            .map(step ->
+                step.description()
+                    + ": "
+                    + step.expectations().stream()
+                        .map(Expectation::description)
+                        .collect(Collectors.joining(", ")))
             .toList());
   }
 
@@ -169,17 +168,20 @@ class FeatureReaderTest {
         features/test.feature:5:15: found `nod1`, expected the name of a node
         hint: did you mean `node1`?
         features/test.feature:6:36: found `ndoe2`, expected the name of a node
-        hint: did you mean `node2`?""",
+        hint: did you mean `node2`?\
+        """,
         problems("When node \"nod1\" loses power", "Then \"web\" runs on \"node1\" and \"ndoe2\""));
     assertEquals(
         """
         features/test.feature:5:10: found `node "node1" looses its power`, expected a step that `drover test --steps` lists
-        hint: did you mean `node "node1" loses power`?""",
+        hint: did you mean `node "node1" loses power`?\
+        """,
         problems("When node \"node1\" looses its power"));
     assertEquals(
         """
         features/test.feature:5:38: found `node "node1" looses its power`, expected a step that `drover test --steps` lists
-        hint: did you mean `node "node1" loses power`?""",
+        hint: did you mean `node "node1" loses power`?\
+        """,
         problems("Given before the cluster starts, node \"node1\" looses its power"));
   }
 
@@ -211,7 +213,8 @@ class FeatureReaderTest {
     assertEquals(
         """
         features/test.feature:5: found `Whenn node "node1" loses power`, expected a line of a feature, such as `Scenario: …` or `When …`
-        hint: did you mean `When`?""",
+        hint: did you mean `When`?\
+        """,
         problems("Whenn node \"node1\" loses power"));
   }
 

@@ -84,33 +84,31 @@ class FeatureSentencesTest {
     schema
         .at("/$defs/event/properties")
         .properties()
-        .forEach(
-            event -> {
-              if (event.getValue().has("deprecated")) {
-                return;
-              }
-              String name = SentenceKind.EVENT + " " + event.getKey();
-              words.add(name);
-              JsonNode fields = event.getValue().findValue("properties");
-              if (fields != null) {
-                fields.fieldNames().forEachRemaining(field -> words.add(name + " " + field));
-              }
-            });
+        .forEach(event -> {
+          if (event.getValue().has("deprecated")) {
+            return;
+          }
+          String name = SentenceKind.EVENT + " " + event.getKey();
+          words.add(name);
+          JsonNode fields = event.getValue().findValue("properties");
+          if (fields != null) {
+            fields.fieldNames().forEachRemaining(field -> words.add(name + " " + field));
+          }
+        });
     schema
         .get("$defs")
         .properties()
-        .forEach(
-            definition -> {
-              if (definition.getKey().startsWith("expectation-")) {
-                String name = definition.getKey().replace("expectation-", "");
-                definition
-                    .getValue()
-                    .get("properties")
-                    .fieldNames()
-                    .forEachRemaining(
-                        field -> words.add(SentenceKind.EXPECTATION + " " + name + " " + field));
-              }
-            });
+        .forEach(definition -> {
+          if (definition.getKey().startsWith("expectation-")) {
+            String name = definition.getKey().replace("expectation-", "");
+            definition
+                .getValue()
+                .get("properties")
+                .fieldNames()
+                .forEachRemaining(
+                    field -> words.add(SentenceKind.EXPECTATION + " " + name + " " + field));
+          }
+        });
     return words;
   }
 

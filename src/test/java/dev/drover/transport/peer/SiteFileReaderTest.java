@@ -195,7 +195,8 @@ class SiteFileReaderTest {
         "cluster: shop\nnode: alice\nrole: member\nmembers: {alice: a}\nheartbaet: {missed: 3}",
         """
         site.yaml:5:1: found `heartbaet`, expected one of cluster, node, role, data, members, tls, heartbeat, election, grace-periods, resource-agents, reach, watchdog, agents, metrics, recordings in a site
-        hint: did you mean `heartbeat`?""");
+        hint: did you mean `heartbeat`?\
+        """);
   }
 
   @Test
@@ -217,7 +218,8 @@ class SiteFileReaderTest {
         site.yaml:5:11: found `a:0`, expected HOST or HOST:PORT, such as 10.0.0.1:7800 or [fd00::1]:7800
         site.yaml:6:8: found `1.2.3.400`, expected HOST or HOST:PORT, such as 10.0.0.1:7800 or [fd00::1]:7800
         site.yaml:7:23: found `1ms`, expected a time from 10ms to 10s
-        site.yaml:8:11: found min 2s, max 1s, expected a max that is longer than min""");
+        site.yaml:8:11: found min 2s, max 1s, expected a max that is longer than min\
+        """);
   }
 
   @Test
@@ -227,7 +229,8 @@ class SiteFileReaderTest {
         """
         site.yaml:1:1: found a site without `cluster`, expected that key
         site.yaml:1:1: found a site without `role`, expected that key
-        site.yaml:1:1: found a site without `members`, expected that key""");
+        site.yaml:1:1: found a site without `members`, expected that key\
+        """);
   }
 
   @Test
@@ -265,12 +268,14 @@ class SiteFileReaderTest {
         "{cluster: shop, node: alcie, role: member, members: {alice: a}}",
         """
         site.yaml:1:23: found `alcie`, expected the name of a member that is listed under members
-        hint: did you mean `alice`?""");
+        hint: did you mean `alice`?\
+        """);
     assertProblems(
         "{cluster: shop, node: alice, role: agent, members: {alice: a}}",
         """
         site.yaml:1:36: found `agent`, expected member, like the entry of `alice` under members
-        hint: did you mean `member`?""");
+        hint: did you mean `member`?\
+        """);
   }
 
   @Test
@@ -279,7 +284,8 @@ class SiteFileReaderTest {
         "{cluster: shop, node: alice, role: member, members: {alice: a, bob: 'a:7801'}}",
         """
         site.yaml:1:69: found `a:7801`, expected different addresses for replication and messages
-        site.yaml:1:69: found `a:7801`, expected an address that differs from those of `alice`""");
+        site.yaml:1:69: found `a:7801`, expected an address that differs from those of `alice`\
+        """);
   }
 
   @Test
@@ -309,7 +315,8 @@ class SiteFileReaderTest {
         "{cluster: s, node: a, role: member, members: {a: h}, agents: [a, b, b]}",
         """
         site.yaml:1:63: found `a`, expected the name of a node that is not a member
-        site.yaml:1:69: found `b`, expected each agent once""");
+        site.yaml:1:69: found `b`, expected each agent once\
+        """);
   }
 
   private static void assertProblems(String text, String expected) {

@@ -352,10 +352,8 @@ public final class AgentAttributeHandler {
 
   private long totalOverrideLength() {
     return overrides().stream()
-        .mapToLong(
-            override ->
-                override.name().length()
-                    + Objects.requireNonNullElse(override.value(), "").length())
+        .mapToLong(override ->
+            override.name().length() + Objects.requireNonNullElse(override.value(), "").length())
         .sum();
   }
 

@@ -80,13 +80,12 @@ public final class AgentQueryHandler {
     request.respondOk(
         numbers.entrySet().stream()
             .sorted(Map.Entry.comparingByKey(NaturalOrder.NAMES))
-            .map(
-                node ->
-                    "%d %s %s"
-                        .formatted(
-                            node.getValue(),
-                            node.getKey(),
-                            reachableNodes.contains(node.getKey()) ? "member" : "lost"))
+            .map(node ->
+                "%d %s %s"
+                    .formatted(
+                        node.getValue(),
+                        node.getKey(),
+                        reachableNodes.contains(node.getKey()) ? "member" : "lost"))
             .collect(Collectors.joining("\n")));
   }
 

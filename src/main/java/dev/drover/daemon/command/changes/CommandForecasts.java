@@ -118,11 +118,9 @@ public final class CommandForecasts {
         request.respond(response);
       } else {
         var unused =
-            warnings.thenAccept(
-                lines ->
-                    request.respond(
-                        new CommittedChange(change.index(), String.join("\n", lines))
-                            .toResponse()));
+            warnings.thenAccept(lines ->
+                request.respond(
+                    new CommittedChange(change.index(), String.join("\n", lines)).toResponse()));
       }
     };
   }

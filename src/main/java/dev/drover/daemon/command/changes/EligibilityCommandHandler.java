@@ -122,11 +122,10 @@ public final class EligibilityCommandHandler {
     List<ResourceConfig> found =
         configuration.findResource(name).stream()
             .flatMap(ResourceConfig::selfAndDescendants)
-            .filter(
-                each ->
-                    EligibilityRecord.isKeptBy(each)
-                        || recordOf(each).exists()
-                        || !recordOf(each).marks().isEmpty())
+            .filter(each ->
+                EligibilityRecord.isKeptBy(each)
+                    || recordOf(each).exists()
+                    || !recordOf(each).marks().isEmpty())
             .toList();
     if (found.size() != 1) {
       throw new IllegalArgumentException(

@@ -66,10 +66,9 @@ public final class EndedOverrideRemover {
     List<ConfigurationOverride> overrides = stored.snapshot().overrides();
     Stream<ConfigurationOverride> expired =
         overrides.stream()
-            .map(
-                override ->
-                    override.removalIfEnded(
-                        override.belongsToSwitchover() ? now.minus(SWITCHOVER_GRACE) : now))
+            .map(override ->
+                override.removalIfEnded(
+                    override.belongsToSwitchover() ? now.minus(SWITCHOVER_GRACE) : now))
             .flatMap(Optional::stream);
     Stream<ConfigurationOverride> abandoned =
         SwitchoverId.findAbandonedBans(overrides).stream().map(ConfigurationOverride::exactRemoval);

@@ -103,11 +103,8 @@ public final class MigrationHandler {
   private void respondWithState(
       Map<NodeSurvey.Question, CommandResponse> uptimes, LeaderCommandContext request) {
     StatusDraft status = new StatusDraft(request.state());
-    uptimes.forEach(
-        (question, uptime) ->
-            status
-                .node(question.node())
-                .set(NodeFlag.UPTIME, ValueParser.parseLong(uptime.text(), 0)));
+    uptimes.forEach((question, uptime) ->
+        status.node(question.node()).set(NodeFlag.UPTIME, ValueParser.parseLong(uptime.text(), 0)));
     ClusterStateSnapshot snapshot = stored.snapshot();
     ClusterStateSnapshot exported =
         SnapshotCopies.withoutHistory(snapshot, snapshot.rules(), status.toState().status());

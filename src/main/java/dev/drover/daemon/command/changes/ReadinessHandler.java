@@ -148,11 +148,10 @@ public final class ReadinessHandler {
   /** Returns a line for each cause. */
   private static String describe(List<Outage> outages) {
     Map<String, List<String>> servicesByCause = new LinkedHashMap<>();
-    outages.forEach(
-        each ->
-            servicesByCause
-                .computeIfAbsent(each.predicate(), first -> new ArrayList<>())
-                .add(each.service()));
+    outages.forEach(each ->
+        servicesByCause
+            .computeIfAbsent(each.predicate(), first -> new ArrayList<>())
+            .add(each.service()));
     return servicesByCause.entrySet().stream()
         .limit(MAX_CAUSES)
         .map(cause -> "%s %s".formatted(ReadinessReport.join(cause.getValue()), cause.getKey()))

@@ -268,19 +268,18 @@ public final class RulesUpdateHandler {
     context
         .machine()
         .newThread("rules")
-        .execute(
-            () -> {
-              Runnable next;
-              try {
-                next = work.get();
-              } catch (RuntimeException invalid) {
-                next = () -> onProblem.accept(String.valueOf(invalid.getMessage()));
-              } catch (Throwable error) {
-                // For example, rules may be nested too deeply for the compiler's stack.
-                next = () -> onProblem.accept("the compiler exited with " + error);
-              }
-              context.loop().execute(next);
-            });
+        .execute(() -> {
+          Runnable next;
+          try {
+            next = work.get();
+          } catch (RuntimeException invalid) {
+            next = () -> onProblem.accept(String.valueOf(invalid.getMessage()));
+          } catch (Throwable error) {
+            // For example, rules may be nested too deeply for the compiler's stack.
+            next = () -> onProblem.accept("the compiler exited with " + error);
+          }
+          context.loop().execute(next);
+        });
   }
 
   private NodeLossRehearsal rehearsal() {

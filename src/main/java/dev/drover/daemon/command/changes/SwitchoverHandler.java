@@ -151,10 +151,8 @@ public final class SwitchoverHandler {
     Instant end = context.monotonicClock().instant().plus(MAX_BLOCK_WAIT);
     NodeEventLoop loop = context.loop();
     loop.whenComplete(
-        loop.waitUntil(
-            () ->
-                !isAwaited(accepted, late, request)
-                    || context.monotonicClock().instant().isAfter(end)),
+        loop.waitUntil(() ->
+            !isAwaited(accepted, late, request) || context.monotonicClock().instant().isAfter(end)),
         ignored -> {
           if (isAwaited(accepted, late, request)) {
             request.reject(
@@ -216,9 +214,8 @@ public final class SwitchoverHandler {
     return finisher
         .createJudge(request.leader())
         .findObstacleToBegin(accepted.report().id(), accepted.overrides())
-        .or(
-            () ->
-                SwitchoverPlanner.findObstacleToHandovers(
-                    accepted.handovers(), command.timeout(), state, context.clock().instant()));
+        .or(() ->
+            SwitchoverPlanner.findObstacleToHandovers(
+                accepted.handovers(), command.timeout(), state, context.clock().instant()));
   }
 }

@@ -448,10 +448,9 @@ public final class VerificationHandler {
     List<String> texts = VerificationReport.describe(findings, positions, MAX_NEW_FINDINGS);
     return VerificationReport.rejection(guard.isUnconditional() ? List.of() : findings, positions)
         .map(CommandResponse::rejected)
-        .or(
-            () ->
-                VerificationReport.describeDangers(guard.select(added.dangers()), positions)
-                    .map(dangers -> KnownHarms.rejectDangers(dangers, effect)))
+        .or(() ->
+            VerificationReport.describeDangers(guard.select(added.dangers()), positions)
+                .map(dangers -> KnownHarms.rejectDangers(dangers, effect)))
         .orElse(effect.toResponse(texts.stream().flatMap(String::lines).toList()));
   }
 

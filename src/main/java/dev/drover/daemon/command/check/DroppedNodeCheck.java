@@ -52,9 +52,8 @@ public final class DroppedNodeCheck {
     if (configured.id().equals(other.id())
         && !configured.name().equals(other.name())
         && present.configuration().nodes().stream()
-            .noneMatch(
-                node ->
-                    node.id().equals(configured.id()) && node.name().equals(configured.name()))) {
+            .noneMatch(node ->
+                node.id().equals(configured.id()) && node.name().equals(configured.name()))) {
       throw new IllegalArgumentException(
           "the node `%s` has the id `%s`, by which the cluster knows `%s`%nhint: keep the ids of the nodes, and give a new node an unused one"
               .formatted(configured.name(), configured.id(), other.name()));

@@ -30,11 +30,9 @@ public final class NewSettingsCheck {
     List<InputProblem> problems =
         ConfigurationSettings.list(configuration).stream()
             .filter(setting -> !stored.contains(key(setting)))
-            .flatMap(
-                setting ->
-                    findProblem(
-                        file + ": " + setting.owner().name(), setting.name(), setting.value())
-                        .stream())
+            .flatMap(setting ->
+                findProblem(file + ": " + setting.owner().name(), setting.name(), setting.value())
+                    .stream())
             .limit(MAX_PROBLEMS)
             .toList();
     if (!problems.isEmpty()) {

@@ -37,15 +37,14 @@ public final class RemoteNodeCheck {
     configuration.allResources().forEach(resource -> checkResource(resource, nodes));
     nodes
         .kinds()
-        .forEach(
-            (name, kind) -> {
-              if (presentNodes.kinds().get(name) != kind) {
-                checkNewNode(name, kind);
-                if (kind == NodeKind.REMOTE && !isForced) {
-                  requireReport(name, present);
-                }
-              }
-            });
+        .forEach((name, kind) -> {
+          if (presentNodes.kinds().get(name) != kind) {
+            checkNewNode(name, kind);
+            if (kind == NodeKind.REMOTE && !isForced) {
+              requireReport(name, present);
+            }
+          }
+        });
     for (NodeState node : present.status().nodes()) {
       String name = node.name();
       boolean isKept =
@@ -74,12 +73,11 @@ public final class RemoteNodeCheck {
     }
     GuestNodeConfig.of(resource)
         .filter(guest -> !id.equals(nodes.machines().get(guest.node())))
-        .ifPresent(
-            guest -> {
-              throw new IllegalArgumentException(
-                  "`%s` cannot host the guest node `%s`%nhint: use a name that no resource or other guest node has, on a resource that is not cloned"
-                      .formatted(id, guest.node()));
-            });
+        .ifPresent(guest -> {
+          throw new IllegalArgumentException(
+              "`%s` cannot host the guest node `%s`%nhint: use a name that no resource or other guest node has, on a resource that is not cloned"
+                  .formatted(id, guest.node()));
+        });
   }
 
   private void checkNewNode(String name, NodeKind kind) {

@@ -22,9 +22,8 @@ public final class RenamedPrimaryCheck {
       Optional<ResourceConfig> added =
           primitivesOnlyIn(next, present)
               .filter(each -> Objects.equals(each.agent(), removed.agent()))
-              .filter(
-                  each ->
-                      !IneligibilityAttribute.findMarkedNodes(next, each.id()).containsAll(marked))
+              .filter(each ->
+                  !IneligibilityAttribute.findMarkedNodes(next, each.id()).containsAll(marked))
               .findFirst();
       if (added.isPresent()) {
         return Optional.of(

@@ -33,10 +33,9 @@ public final class SafeToRunTwiceCheck {
 
   private static Optional<String> findNewMistake(Configuration next, Configuration present) {
     return added(SafeToRunTwice.findMistakes(next), SafeToRunTwice.findMistakes(present))
-        .map(
-            mistake ->
-                "found %s, expected %s%nhint: the mark is for addresses and proxies, not for signers or data; see docs/two-members.md"
-                    .formatted(mistake.found(), mistake.expected()));
+        .map(mistake ->
+            "found %s, expected %s%nhint: the mark is for addresses and proxies, not for signers or data; see docs/two-members.md"
+                .formatted(mistake.found(), mistake.expected()));
   }
 
   /** Does only the check that depends on the state of the cluster. */
@@ -44,13 +43,11 @@ public final class SafeToRunTwiceCheck {
     return added(
             SafeToRunTwice.unmarkedServices(next),
             SafeToRunTwice.unmarkedServices(present.configuration()))
-        .flatMap(
-            service ->
-                findSplit(present)
-                    .map(
-                        split ->
-                            "`%s` would lack `%s`, but %s"
-                                .formatted(service, SafeToRunTwice.OPTION, split)))
+        .flatMap(service ->
+            findSplit(present)
+                .map(split ->
+                    "`%s` would lack `%s`, but %s"
+                        .formatted(service, SafeToRunTwice.OPTION, split)))
         .or(() -> findMarkLostDuringAbsence(next, present));
   }
 
@@ -62,10 +59,9 @@ public final class SafeToRunTwiceCheck {
         SafeToRunTwice.unmarkedServices(next).stream().filter(marked::contains).findFirst();
     return findAbsentMember(present)
         .filter(member -> service.isPresent() && !isConfirmedOff(member, present))
-        .map(
-            member ->
-                "`%1$s` would lack `%2$s`, but %3$s is absent, and would start it if it booted alone%nhint: start %3$s first; or, if it stays off, run `drover stonith confirm --it-is-off %3$s`"
-                    .formatted(service.orElseThrow(), SafeToRunTwice.OPTION, member));
+        .map(member ->
+            "`%1$s` would lack `%2$s`, but %3$s is absent, and would start it if it booted alone%nhint: start %3$s first; or, if it stays off, run `drover stonith confirm --it-is-off %3$s`"
+                .formatted(service.orElseThrow(), SafeToRunTwice.OPTION, member));
   }
 
   private static boolean isConfirmedOff(String member, ClusterState state) {
@@ -84,17 +80,14 @@ public final class SafeToRunTwiceCheck {
   /** Describes a takeover without fencing that is not over, with a hint; empty if there is none. */
   public static Optional<String> findSplit(ClusterState state) {
     return LostChanges.findSplitMember(state)
-        .or(
-            () ->
-                state.status().nodes().stream()
-                    .filter(
-                        node ->
-                            node.wasLost() && SafeToRunTwice.permitsTakeover(state.configuration()))
-                    .findFirst())
-        .map(
-            member ->
-                "%1$s was not fenced, and may still run services and change the cluster by itself%nhint: wait until %1$s has its vote again; or power it off, and run `drover stonith confirm --it-is-off %1$s`"
-                    .formatted(member.name()));
+        .or(() ->
+            state.status().nodes().stream()
+                .filter(
+                    node -> node.wasLost() && SafeToRunTwice.permitsTakeover(state.configuration()))
+                .findFirst())
+        .map(member ->
+            "%1$s was not fenced, and may still run services and change the cluster by itself%nhint: wait until %1$s has its vote again; or power it off, and run `drover stonith confirm --it-is-off %1$s`"
+                .formatted(member.name()));
   }
 
   private static <T> Optional<T> added(List<T> next, List<T> present) {

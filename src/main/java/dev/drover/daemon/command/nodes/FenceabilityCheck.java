@@ -120,11 +120,10 @@ final class FenceabilityCheck {
   /** Whether the devices of a node are not banned from all other members. */
   private static boolean hasUsableDevices(String node, NodeList list, ExecutionPolicy policy) {
     return executors(node, list).stream()
-        .anyMatch(
-            member ->
-                !policy
-                    .deviceAccess()
-                    .prevents(member, node, policy.fencingLevels().getOrDefault(node, List.of())));
+        .anyMatch(member ->
+            !policy
+                .deviceAccess()
+                .prevents(member, node, policy.fencingLevels().getOrDefault(node, List.of())));
   }
 
   private static List<String> executors(String target, NodeList list) {

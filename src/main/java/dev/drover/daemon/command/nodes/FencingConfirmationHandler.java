@@ -94,9 +94,8 @@ public final class FencingConfirmationHandler {
     var unused =
         Objects.requireNonNull(log.replica())
             .remove(node)
-            .whenComplete(
-                (done, problem) ->
-                    context.loop().execute(() -> request.respond(response(node, note, problem))));
+            .whenComplete((done, problem) ->
+                context.loop().execute(() -> request.respond(response(node, note, problem))));
   }
 
   private static CommandResponse response(String node, String note, @Nullable Throwable problem) {

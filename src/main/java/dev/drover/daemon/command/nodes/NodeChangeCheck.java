@@ -62,10 +62,9 @@ final class NodeChangeCheck {
   private static Optional<String> findLoneStarter(ChangeNodes command, ActiveLeader leader) {
     return SafeToRunTwiceCheck.findAbsentMember(leader.state())
         .filter(member -> !member.equals(command.leaving()))
-        .map(
-            member ->
-                "%1$s is absent, and would take over if it booted alone%nhint: start %1$s, or remove it first"
-                    .formatted(member));
+        .map(member ->
+            "%1$s is absent, and would take over if it booted alone%nhint: start %1$s, or remove it first"
+                .formatted(member));
   }
 
   private static Optional<String> findConflict(NewNode node, NodeList others) {
@@ -99,10 +98,9 @@ final class NodeChangeCheck {
     return allAddresses(voter)
         .filter(address -> owners.putIfAbsent(address, voter.name()) != null)
         .findFirst()
-        .map(
-            address ->
-                "the address `%s` is in use by `%s`%nhint: choose another address or port"
-                    .formatted(address, owners.get(address)));
+        .map(address ->
+            "the address `%s` is in use by `%s`%nhint: choose another address or port"
+                .formatted(address, owners.get(address)));
   }
 
   private static Stream<Address> allAddresses(Member member) {
@@ -161,10 +159,8 @@ final class NodeChangeCheck {
     }
     return updater
         .findQuorumProblem(leader, node)
-        .map(
-            problem ->
-                problem
-                    + "\nhint: start or repair the members that are down, or remove them first");
+        .map(problem ->
+            problem + "\nhint: start or repair the members that are down, or remove them first");
   }
 
   /**
@@ -184,10 +180,9 @@ final class NodeChangeCheck {
     List<String> older =
         list.names().stream()
             .filter(versions::isUnsupported)
-            .filter(
-                node ->
-                    updater.isConnected(node)
-                        || (!node.equals(command.leaving()) && !command.isForced()))
+            .filter(node ->
+                updater.isConnected(node)
+                    || (!node.equals(command.leaving()) && !command.isForced()))
             .toList();
     if (!older.isEmpty()) {
       return Optional.of(

@@ -83,11 +83,10 @@ public final class NodeStopHandler {
     Set<String> voters =
         dependencies.membership().voters().names().stream()
             .filter(voter -> isConnected(voter) && !leaving.contains(voter))
-            .filter(
-                voter ->
-                    nodes.contains(voter)
-                        || (dependencies.workingVotes().contains(voter)
-                            && RequestedFencing.operator(request.state(), voter).isEmpty()))
+            .filter(voter ->
+                nodes.contains(voter)
+                    || (dependencies.workingVotes().contains(voter)
+                        && RequestedFencing.operator(request.state(), voter).isEmpty()))
             .collect(Collectors.toSet());
     boolean areBothPresent = voters.size() == 2;
     nodes.forEach(voters::remove);

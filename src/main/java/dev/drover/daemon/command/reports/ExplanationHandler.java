@@ -87,20 +87,17 @@ public final class ExplanationHandler {
     return (command.form() == ReportForm.JSON ? answers : answers.inPlainWords(null, List.of()))
         .explainWithProof(command.subject())
         .map(explanation -> withProgress(explanation, state, decision.assessment()))
-        .map(
-            explanation ->
-                CommandResponse.ok(
-                    SubjectExplanationReport.of(
-                            explanation,
-                            ConfigurationTextReader.positions(
-                                snapshot.configurationName(), snapshot.configurationText()),
-                            command.form())
-                        + describeRuleWarnings(command, decision)))
-        .orElseGet(
-            () ->
-                CommandResponse.invalid(
-                    SubjectExplanationReport.unknownSubject(
-                        command.subject(), decision.assessment())));
+        .map(explanation ->
+            CommandResponse.ok(
+                SubjectExplanationReport.of(
+                        explanation,
+                        ConfigurationTextReader.positions(
+                            snapshot.configurationName(), snapshot.configurationText()),
+                        command.form())
+                    + describeRuleWarnings(command, decision)))
+        .orElseGet(() ->
+            CommandResponse.invalid(
+                SubjectExplanationReport.unknownSubject(command.subject(), decision.assessment())));
   }
 
   private static SubjectExplanation withProgress(

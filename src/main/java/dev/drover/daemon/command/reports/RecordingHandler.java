@@ -142,19 +142,18 @@ public final class RecordingHandler {
           Recording recording = folder.read(context.node(), command.number());
           context
               .loop()
-              .execute(
-                  () ->
-                      privateParameters.findPrivate(
-                          recording.state().configuration(),
-                          request.requester(),
-                          found -> {
-                            PrivateParameters isPrivate = found.copy();
-                            answer(
-                                command.member(),
-                                request,
-                                respond,
-                                () -> encode(RecordingMask.apply(recording, isPrivate)));
-                          }));
+              .execute(() ->
+                  privateParameters.findPrivate(
+                      recording.state().configuration(),
+                      request.requester(),
+                      found -> {
+                        PrivateParameters isPrivate = found.copy();
+                        answer(
+                            command.member(),
+                            request,
+                            respond,
+                            () -> encode(RecordingMask.apply(recording, isPrivate)));
+                      }));
           return CommandResponse.ok("");
         });
   }

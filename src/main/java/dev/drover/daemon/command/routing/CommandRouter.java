@@ -245,12 +245,11 @@ public final class CommandRouter {
               respond,
               () ->
                   handlers.forecasts.checkBasis(command, activeLeader.clusterController().state()));
-      request.ifForecastHolds(
-          () ->
-              forLeader
-                  .handler()
-                  .apply(handlers)
-                  .handle(new CommandArguments(command.arguments()), request));
+      request.ifForecastHolds(() ->
+          forLeader
+              .handler()
+              .apply(handlers)
+              .handle(new CommandArguments(command.arguments()), request));
     } else {
       respond.accept(CommandResponse.unknown(command.command()));
     }

@@ -33,23 +33,20 @@ public final class AgentCatalogueHandler {
         request.requestedBy(),
         responses -> {
           Map<String, List<String>> nodesByAgent = new TreeMap<>();
-          responses.forEach(
-              (question, response) ->
-                  response
-                      .text()
-                      .lines()
-                      .forEach(
-                          agent ->
-                              nodesByAgent
-                                  .computeIfAbsent(agent, name -> new ArrayList<>())
-                                  .add(question.node())));
+          responses.forEach((question, response) ->
+              response
+                  .text()
+                  .lines()
+                  .forEach(agent ->
+                      nodesByAgent
+                          .computeIfAbsent(agent, name -> new ArrayList<>())
+                          .add(question.node())));
           request.respondOk(
               nodesByAgent.entrySet().stream()
-                  .map(
-                      agent ->
-                          agent.getValue().size() == responses.size()
-                              ? agent.getKey()
-                              : agent.getKey() + " " + String.join(" ", agent.getValue()))
+                  .map(agent ->
+                      agent.getValue().size() == responses.size()
+                          ? agent.getKey()
+                          : agent.getKey() + " " + String.join(" ", agent.getValue()))
                   .collect(Collectors.joining("\n")));
         });
   }
@@ -64,10 +61,9 @@ public final class AgentCatalogueHandler {
                 responses.values().stream()
                     .findFirst()
                     .map(response -> CommandResponse.ok(response.text()))
-                    .orElseGet(
-                        () ->
-                            CommandResponse.rejected(
-                                "no node has metadata for `%s`".formatted(command.agent())))));
+                    .orElseGet(() ->
+                        CommandResponse.rejected(
+                            "no node has metadata for `%s`".formatted(command.agent())))));
   }
 
   private List<Question> questions(NodeQuestion request) {

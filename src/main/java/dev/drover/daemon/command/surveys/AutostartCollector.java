@@ -75,9 +75,8 @@ final class AutostartCollector {
         questions,
         context.node(),
         responses ->
-            responses.forEach(
-                (question, response) ->
-                    autostartedServices.put(question.node(), TypedResults.autostartsIn(response))));
+            responses.forEach((question, response) ->
+                autostartedServices.put(question.node(), TypedResults.autostartsIn(response))));
   }
 
   /** Returns the last answer of each node. */

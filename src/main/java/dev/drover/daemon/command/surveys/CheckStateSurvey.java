@@ -52,12 +52,10 @@ public final class CheckStateSurvey {
         context.node(),
         TIMEOUT,
         answers -> {
-          answers.forEach(
-              (question, answer) ->
-                  JsonResponse.read(answer, CheckQuestionHandler.States.class)
-                      .ifPresent(
-                          reported ->
-                              byNode.put(question.node(), reportedBy(question.node(), reported))));
+          answers.forEach((question, answer) ->
+              JsonResponse.read(answer, CheckQuestionHandler.States.class)
+                  .ifPresent(reported ->
+                      byNode.put(question.node(), reportedBy(question.node(), reported))));
           states.complete(byNode.values().stream().flatMap(List::stream).toList());
         });
     return states;

@@ -138,13 +138,12 @@ public final class CheckTrialHandler {
   private static List<String> nodesExamining(ResourceCheck subject, ClusterState state) {
     return state.status().nodes().stream()
         .filter(NodeState::belongsToCluster)
-        .filter(
-            node ->
-                subject
-                    .check()
-                    .examines(
-                        ExaminationPlanner.rolesOn(node)
-                            .getOrDefault(subject.resource(), Role.STOPPED)))
+        .filter(node ->
+            subject
+                .check()
+                .examines(
+                    ExaminationPlanner.rolesOn(node)
+                        .getOrDefault(subject.resource(), Role.STOPPED)))
         .map(NodeState::name)
         .sorted()
         .toList();
@@ -162,15 +161,12 @@ public final class CheckTrialHandler {
     return assessment
         .allResources()
         .filter(each -> each.baseName().equals(subject.resource()))
-        .flatMap(
-            each ->
-                each.activeOn().stream()
-                    .filter(
-                        node ->
-                            subject
-                                .check()
-                                .appliesTo(
-                                    each.roles().getOrDefault(node, each.role()) == Role.PROMOTED)))
+        .flatMap(each ->
+            each.activeOn().stream()
+                .filter(node ->
+                    subject
+                        .check()
+                        .appliesTo(each.roles().getOrDefault(node, each.role()) == Role.PROMOTED)))
         .distinct()
         .sorted()
         .toList();
@@ -221,12 +217,11 @@ public final class CheckTrialHandler {
       Place place, Map<Question, CommandResponse> answers, Map<Place, String> obstacles) {
     return Optional.ofNullable(answers.get(place.toQuestion()))
         .flatMap(answer -> JsonResponse.read(answer, CheckTrial.class))
-        .orElseGet(
-            () ->
-                CheckTrial.skipped(
-                    place.subject().resource(),
-                    place.subject().check().name(),
-                    place.node(),
-                    obstacles.getOrDefault(place, "the node has not answered")));
+        .orElseGet(() ->
+            CheckTrial.skipped(
+                place.subject().resource(),
+                place.subject().check().name(),
+                place.node(),
+                obstacles.getOrDefault(place, "the node has not answered")));
   }
 }

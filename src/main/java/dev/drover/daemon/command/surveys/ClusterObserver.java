@@ -256,10 +256,9 @@ public final class ClusterObserver {
   private @Nullable String lostPartner(RaftReplica replica) {
     return context.site().memberNames().stream()
         .filter(name -> !name.equals(context.node()) && replica.isChangingPairWith(name))
-        .filter(
-            name ->
-                !dependencies.messaging().linkStates().isAnyUp(name)
-                    || dependencies.membership().log().lacksLog(name))
+        .filter(name ->
+            !dependencies.messaging().linkStates().isAnyUp(name)
+                || dependencies.membership().log().lacksLog(name))
         .findFirst()
         .orElse(null);
   }
@@ -280,12 +279,11 @@ public final class ClusterObserver {
     Stream<OtherNode> members =
         context.site().members().stream()
             .filter(member -> !member.name().equals(context.node()))
-            .map(
-                member ->
-                    new OtherNode(
-                        member.name(),
-                        member.addresses().stream().map(Address::toString).toList(),
-                        linksTo(member.name())));
+            .map(member ->
+                new OtherNode(
+                    member.name(),
+                    member.addresses().stream().map(Address::toString).toList(),
+                    linksTo(member.name())));
     Stream<OtherNode> workerNodes =
         context.site().workerNodes().stream()
             .map(name -> new OtherNode(name, List.of(), linksTo(name)));
@@ -356,12 +354,11 @@ public final class ClusterObserver {
    * seconds.
    */
   private Votes votesThatWork(ReplicationState replication) {
-    return countVotes(
-        voter ->
-            isLinked(voter)
-                && dependencies.health().problemOf(voter) == null
-                && !dependencies.health().isFaulty(voter)
-                && !replication.silentMembers().contains(voter));
+    return countVotes(voter ->
+        isLinked(voter)
+            && dependencies.health().problemOf(voter) == null
+            && !dependencies.health().isFaulty(voter)
+            && !replication.silentMembers().contains(voter));
   }
 
   /** Counts the voters of the log if it is open, because the site file may list others. */
@@ -409,17 +406,16 @@ public final class ClusterObserver {
     } else if (activeLeader != null) {
       activeLeader
           .runningFencing()
-          .forEach(
-              (assignment, since) ->
-                  entries.add(
-                      new FencingReportEntry(
-                          assignment.target(),
-                          assignment.action(),
-                          FencingReportEntry.State.PENDING,
-                          context.node(),
-                          null,
-                          since,
-                          "")));
+          .forEach((assignment, since) ->
+              entries.add(
+                  new FencingReportEntry(
+                      assignment.target(),
+                      assignment.action(),
+                      FencingReportEntry.State.PENDING,
+                      context.node(),
+                      null,
+                      since,
+                      "")));
     }
     return entries;
   }

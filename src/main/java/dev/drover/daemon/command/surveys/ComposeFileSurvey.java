@@ -50,17 +50,16 @@ final class ComposeFileSurvey {
       return;
     }
     List<Examination> present = new ComposeFileExaminations(configuration).forChecks();
-    asked.forEach(
-        (question, examination) -> {
-          if (present.contains(examination)) {
-            ExaminationResult result =
-                Optional.ofNullable(answers.get(question))
-                    .flatMap(answer -> JsonResponse.read(answer, ExaminationResult.class))
-                    .filter(each -> !each.gaveWay())
-                    .orElse(ExaminationResult.assumed("no answer"));
-            add(examination.subject(), question.node(), result, collector);
-          }
-        });
+    asked.forEach((question, examination) -> {
+      if (present.contains(examination)) {
+        ExaminationResult result =
+            Optional.ofNullable(answers.get(question))
+                .flatMap(answer -> JsonResponse.read(answer, ExaminationResult.class))
+                .filter(each -> !each.gaveWay())
+                .orElse(ExaminationResult.assumed("no answer"));
+        add(examination.subject(), question.node(), result, collector);
+      }
+    });
   }
 
   private static void add(

@@ -35,15 +35,14 @@ public final class ExaminationHandler {
   /** Returns a handler that examines all resources first. */
   public <C> LeaderHandler<C> beforeMove(LeaderHandler<C> handler) {
     return (command, request) ->
-        examinations.refreshResources(
-            isComplete -> {
-              if (isComplete) {
-                resume(handler, command, request);
-              } else {
-                request.reject(
-                    "nothing was changed: the examinations have not ended\nhint: see `drover status --full`, and run the command again");
-              }
-            });
+        examinations.refreshResources(isComplete -> {
+          if (isComplete) {
+            resume(handler, command, request);
+          } else {
+            request.reject(
+                "nothing was changed: the examinations have not ended\nhint: see `drover status --full`, and run the command again");
+          }
+        });
   }
 
   /** Does the same, but accepts the last results of slow examinations. A fencing waits for none. */
@@ -77,15 +76,13 @@ public final class ExaminationHandler {
         handler.handle(command, request);
         return;
       }
-      examinations.refreshAll(
-          isComplete -> {
-            if (isComplete) {
-              resume(handler, command, request);
-            } else {
-              request.reject(
-                  "Readiness for a failover is unknown: the examinations have not ended.");
-            }
-          });
+      examinations.refreshAll(isComplete -> {
+        if (isComplete) {
+          resume(handler, command, request);
+        } else {
+          request.reject("Readiness for a failover is unknown: the examinations have not ended.");
+        }
+      });
     };
   }
 

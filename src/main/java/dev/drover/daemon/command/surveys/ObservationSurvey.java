@@ -155,10 +155,9 @@ public final class ObservationSurvey {
   public List<Question> questions() {
     Map<Class<?>, Integer> counts = new HashMap<>();
     return Stream.concat(questions.stream(), composeFiles.questions().stream())
-        .filter(
-            each ->
-                each.request() instanceof FindMissingAgents
-                    || counts.merge(each.request().getClass(), 1, Integer::sum) <= MAX_QUESTIONS)
+        .filter(each ->
+            each.request() instanceof FindMissingAgents
+                || counts.merge(each.request().getClass(), 1, Integer::sum) <= MAX_QUESTIONS)
         .toList();
   }
 

@@ -54,11 +54,10 @@ public final class OwnStateSurvey {
             TIMEOUT,
             answers -> {
               StatusDraft draft = new StatusDraft(known);
-              answers.forEach(
-                  (question, answer) ->
-                      JsonResponse.read(answer, NodeState.class)
-                          .filter(node -> question.node().equals(node.name()))
-                          .ifPresent(draft::replaceNode));
+              answers.forEach((question, answer) ->
+                  JsonResponse.read(answer, NodeState.class)
+                      .filter(node -> question.node().equals(node.name()))
+                      .ifPresent(draft::replaceNode));
               onFinished.accept(draft.toState());
             });
   }

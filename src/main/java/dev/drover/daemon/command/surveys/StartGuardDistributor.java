@@ -86,11 +86,10 @@ public final class StartGuardDistributor {
           && dependencies.membership().reachableNodes().contains(node.name())
           && node.has(NodeFlag.DAEMON_START_ID)) {
         Map<String, GuardedService> wanted = unitsFor(node.name(), unmanaged);
-        wanted.replaceAll(
-            (resource, unit) ->
-                unmanagedUnits.isLeftToOperator(resource, unit, node.name())
-                    ? unit.leftToOperator()
-                    : unit);
+        wanted.replaceAll((resource, unit) ->
+            unmanagedUnits.isLeftToOperator(resource, unit, node.name())
+                ? unit.leftToOperator()
+                : unit);
         if (isDue(node, wanted)) {
           send(leader, node, wanted);
         }

@@ -18,9 +18,8 @@ public final class ExplanationReport {
   private final StringBuilder text = new StringBuilder("Explanation:\n");
 
   private ExplanationReport(List<Derivation> derivations) {
-    derivations.forEach(
-        derivation ->
-            byFact.computeIfAbsent(derivation.fact(), fact -> new ArrayList<>()).add(derivation));
+    derivations.forEach(derivation ->
+        byFact.computeIfAbsent(derivation.fact(), fact -> new ArrayList<>()).add(derivation));
   }
 
   /** Writes the explanation of a decision, which must contain derivations. */

@@ -102,11 +102,10 @@ public final class TransitionGraphXml {
 
   private void writeMaintenanceNodes(Map<String, String> maintenanceByNode) {
     xml.startElement(XmlElement.of("maintenance"));
-    maintenanceByNode.forEach(
-        (node, value) -> {
-          XmlElement element = XmlElement.of("node").with("id", nodeId(node));
-          xml.writeTree(element.with("node_in_maintenance", value.equals("true") ? "1" : "0"));
-        });
+    maintenanceByNode.forEach((node, value) -> {
+      XmlElement element = XmlElement.of("node").with("id", nodeId(node));
+      xml.writeTree(element.with("node_in_maintenance", value.equals("true") ? "1" : "0"));
+    });
     xml.endElement();
   }
 
@@ -175,9 +174,8 @@ public final class TransitionGraphXml {
         && decision
             .assessment()
             .primitives()
-            .anyMatch(
-                resource ->
-                    resource.id().equals(guest.container()) && host.equals(resource.currentNode()));
+            .anyMatch(resource ->
+                resource.id().equals(guest.container()) && host.equals(resource.currentNode()));
   }
 
   /** Returns whether an action belongs to the connection to a remote or guest node. */
@@ -190,10 +188,9 @@ public final class TransitionGraphXml {
     return decision.transition().dependencies().stream()
         .filter(dependency -> dependency.after() == stop.id())
         .map(dependency -> actions.get(dependency.before()))
-        .anyMatch(
-            before ->
-                before != null
-                    && String.valueOf(before.resource()).equals(stop.resource())
-                    && before.task() == Task.MIGRATE_FROM);
+        .anyMatch(before ->
+            before != null
+                && String.valueOf(before.resource()).equals(stop.resource())
+                && before.task() == Task.MIGRATE_FROM);
   }
 }

@@ -99,12 +99,10 @@ final class GoalSearch {
     return primitive.needs.stream()
         .filter(relation -> relation.kind == Relation.Kind.WITH && relation.primaries.size() == 1)
         .map(relation -> relation.primaries.get(0))
-        .anyMatch(
-            primary ->
-                !primary.place.isActive()
-                    && missed.containsAll(primary.sets)
-                    && (primary.description.mayClaimRoom()
-                        || !primitive.description.mayClaimRoom()));
+        .anyMatch(primary ->
+            !primary.place.isActive()
+                && missed.containsAll(primary.sets)
+                && (primary.description.mayClaimRoom() || !primitive.description.mayClaimRoom()));
   }
 
   /** Reaches the goals for which a place is free, and returns whether there were any. */
@@ -436,11 +434,10 @@ final class GoalSearch {
     goal.set().required++;
     if (!budget.isSpent()) {
       List<Choice> choices = listChoices(goal.set());
-      choices.removeIf(
-          choice ->
-              choice.primitive().isAtHome()
-                  && !choice.place().continues(choice.primitive().home)
-                  && !freedom.mayDisplace().test(choice.primitive()));
+      choices.removeIf(choice ->
+          choice.primitive().isAtHome()
+              && !choice.place().continues(choice.primitive().home)
+              && !freedom.mayDisplace().test(choice.primitive()));
       result = new Backtracking(layout, choices, freedom, budget.share(TRIES_PER_SEARCH)).run();
     }
     if (result == Result.FOUND) {

@@ -73,11 +73,10 @@ public record ChainSource(String attribute, Set<String> followers, List<CheckCon
 
   /** Returns the time between two blocks: the length of a slot, or else an assumed one. */
   public Duration blockInterval() {
-    return longest(
-        check ->
-            check.blockTimeFormat().equals(Optional.of(BlockTimeFormat.ETHEREUM))
-                ? check.slotLength()
-                : Chain.DEFAULT_INTERVAL);
+    return longest(check ->
+        check.blockTimeFormat().equals(Optional.of(BlockTimeFormat.ETHEREUM))
+            ? check.slotLength()
+            : Chain.DEFAULT_INTERVAL);
   }
 
   /** Returns the time within which a node reports a block that it has received. */

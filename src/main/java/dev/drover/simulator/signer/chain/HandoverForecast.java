@@ -70,9 +70,8 @@ public final class HandoverForecast {
    */
   public Optional<String> findObstacle(String node) {
     return findCause(node)
-        .map(
-            cause ->
-                "%s, and %s may sign on %s only after a new block".formatted(cause, signer, node));
+        .map(cause ->
+            "%s, and %s may sign on %s only after a new block".formatted(cause, signer, node));
   }
 
   private Optional<String> findCause(String node) {

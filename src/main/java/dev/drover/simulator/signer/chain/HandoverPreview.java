@@ -41,9 +41,8 @@ public final class HandoverPreview {
   /** Returns why waits of a decision would not end, as clauses. */
   public static List<String> findObstacles(ClusterState state, Decision decision, Instant now) {
     return waitsOf(decision).stream()
-        .flatMap(
-            wait ->
-                HandoverForecast.of(wait.resource(), state, now).findObstacle(wait.node()).stream())
+        .flatMap(wait ->
+            HandoverForecast.of(wait.resource(), state, now).findObstacle(wait.node()).stream())
         .toList();
   }
 

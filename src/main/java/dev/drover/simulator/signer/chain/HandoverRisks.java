@@ -97,15 +97,14 @@ public final class HandoverRisks {
     return times.sightings().entrySet().stream()
         .filter(node -> node.getValue().stream().anyMatch(this::isStillAhead))
         .findFirst()
-        .map(
-            node ->
-                ClusterProblem.warning(
-                    ProblemId.BLOCK_TIME_AHEAD,
-                    signer.resource(),
-                    "%s has reported a block time in the future, and %s may sign on another node only after a later block"
-                        .formatted(node.getKey(), signer.resource()),
-                    RemedyKind.CORRECT_CLOCKS.of(
-                        signer.followers().stream().findFirst().orElse(signer.resource()))));
+        .map(node ->
+            ClusterProblem.warning(
+                ProblemId.BLOCK_TIME_AHEAD,
+                signer.resource(),
+                "%s has reported a block time in the future, and %s may sign on another node only after a later block"
+                    .formatted(node.getKey(), signer.resource()),
+                RemedyKind.CORRECT_CLOCKS.of(
+                    signer.followers().stream().findFirst().orElse(signer.resource()))));
   }
 
   private boolean isStillAhead(BlockSighting block) {

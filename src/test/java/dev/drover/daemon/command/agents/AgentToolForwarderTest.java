@@ -61,11 +61,10 @@ class AgentToolForwarderTest {
                 new CommandResponse(0, CommandResponse.UNAVAILABLE, "`b` has gone"),
                 new CommandResponse(0, 0, "5")));
     String ended =
-        runTool(
-            (words, answer) -> {
-              sentRequests.add(words);
-              answer.accept(answers.remove());
-            });
+        runTool((words, answer) -> {
+          sentRequests.add(words);
+          answer.accept(answers.remove());
+        });
     assertEquals("0 5", ended);
     Map<String, String> question =
         Map.of("do", "get", "scope", "transient", "name", "x", "node", "a");
@@ -106,11 +105,10 @@ class AgentToolForwarderTest {
   @Test
   void rejectedRequestIsNotRetried() throws Exception {
     String ended =
-        runTool(
-            (words, answer) -> {
-              sentRequests.add(words);
-              answer.accept(new CommandResponse(0, 65, "no"));
-            });
+        runTool((words, answer) -> {
+          sentRequests.add(words);
+          answer.accept(new CommandResponse(0, 65, "no"));
+        });
     assertEquals("65", ended);
     assertEquals(1, sentRequests.size());
   }

@@ -45,9 +45,8 @@ class NewSettingsCheckTest {
   @ParameterizedTest
   @ValueSource(strings = {"{password: 'a***b'}", "{banner: '*** closed ***'}"})
   void acceptsOtherAsterisks(String parameters) {
-    assertDoesNotThrow(
-        () ->
-            NewSettingsCheck.check(
-                "c.yaml", cloneWith("parameters: " + parameters), Configuration.EMPTY));
+    assertDoesNotThrow(() ->
+        NewSettingsCheck.check(
+            "c.yaml", cloneWith("parameters: " + parameters), Configuration.EMPTY));
   }
 }

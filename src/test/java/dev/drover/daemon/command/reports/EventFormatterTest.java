@@ -57,7 +57,8 @@ class EventFormatterTest {
         """
         1 1970-01-01T00:00:00Z - web on a: start requested
         2 1970-01-01T00:00:00Z ! web on a: start failed
-        3 1970-01-01T00:00:00Z ! of an older release""",
+        3 1970-01-01T00:00:00Z ! of an older release\
+        """,
         EventFormatter.toResponse(kept, new ShowEvents(0, true)).text());
   }
 

@@ -58,16 +58,15 @@ class CommandPermissionsTest {
     assertEquals(new TreeSet<>(CommandTable.COMMANDS.keySet()), lowest.keySet());
 
     lowest.put("a-later-command", OperatorRole.ADMINISTER);
-    lowest.forEach(
-        (verb, required) -> {
-          CommandRequest request = new CommandRequest(1, "ann", verb, Map.of("kind", "PLACE"));
-          for (OperatorRole role : OperatorRole.values()) {
-            assertEquals(
-                role.compareTo(required) >= 0,
-                CommandPermissions.rejectionReason(ann(role), request) == null,
-                verb + " as " + role);
-          }
-        });
+    lowest.forEach((verb, required) -> {
+      CommandRequest request = new CommandRequest(1, "ann", verb, Map.of("kind", "PLACE"));
+      for (OperatorRole role : OperatorRole.values()) {
+        assertEquals(
+            role.compareTo(required) >= 0,
+            CommandPermissions.rejectionReason(ann(role), request) == null,
+            verb + " as " + role);
+      }
+    });
   }
 
   @Test

@@ -55,9 +55,8 @@ class AnnouncedExitTest {
       cluster.runFor(Duration.ofSeconds(1));
 
       assertThat(messages)
-          .anyMatch(
-              message ->
-                  message instanceof ClusterMessage.MemberHealth health && health.isExitPlanned());
+          .anyMatch(message ->
+              message instanceof ClusterMessage.MemberHealth health && health.isExitPlanned());
     }
   }
 }

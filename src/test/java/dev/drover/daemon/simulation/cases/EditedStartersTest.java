@@ -116,10 +116,9 @@ class EditedStartersTest {
       }
       assertThat(services(file))
           .as(cluster::log)
-          .allMatch(
-              service ->
-                  cluster.simulation.machines().stream()
-                      .anyMatch(machine -> machine.services.runs(service.id())));
+          .allMatch(service ->
+              cluster.simulation.machines().stream()
+                  .anyMatch(machine -> machine.services.runs(service.id())));
     }
   }
 

@@ -263,9 +263,8 @@ class EligibilityTest {
       cluster.runFor(Duration.ofMillis(10));
 
       assertThat(List.of(primary.write(version, ""), primary.delete(version)))
-          .allSatisfy(
-              response ->
-                  assertThat(response.text()).startsWith(older.name + " runs a release before"));
+          .allSatisfy(response ->
+              assertThat(response.text()).startsWith(older.name + " runs a release before"));
       assertThat(primary.query().text()).isEqualTo(version + " n2");
     }
   }

@@ -34,11 +34,12 @@ class FencingSlotsTest {
 
   private static final String LEVELS =
       """
-          - {primitive: bmc, agent: "stonith:fence_simulated", parameters: {ip: 192.0.2.9, pcmk_host_list: "n1 n2"}}
-        fencing:
-          - {node: n1, level: 1, devices: bmc}
-          - {node: n1, level: 2, devices: power}
-        constraints:""";
+        - {primitive: bmc, agent: "stonith:fence_simulated", parameters: {ip: 192.0.2.9, pcmk_host_list: "n1 n2"}}
+      fencing:
+        - {node: n1, level: 1, devices: bmc}
+        - {node: n1, level: 2, devices: power}
+      constraints:\
+      """;
 
   private static ScriptedCluster pair(
       UnaryOperator<String> edit, Consumer<ScriptedCluster> prepare, Feature... features) {

@@ -40,10 +40,9 @@ class FileDefaultsTest {
             new LogEntry.ConfigurationChange(-1, "cluster.yaml", withJob(cluster), "ann", 0, null));
     leader
         .loop()
-        .execute(
-            () -> {
-              var unused = leader.replica().append(entry);
-            });
+        .execute(() -> {
+          var unused = leader.replica().append(entry);
+        });
     return cluster;
   }
 

@@ -47,9 +47,9 @@ class HeuristicFencingTest {
       delimiter = '|',
       textBlock =
           """
-      2 | n1 n2 | fencing: [{node: n1, level: 1, devices: [ping]}]
-      3 | n2 n3 | ''
-      """)
+          2 | n1 n2 | fencing: [{node: n1, level: 1, devices: [ping]}]
+          3 | n2 n3 | ''
+          """)
   void nothingTakesOver(int members, String hosts, String levels) {
     Setup setup = Setup.of(members, 0);
     try (ScriptedCluster cluster = new ScriptedCluster(setup)) {

@@ -218,11 +218,10 @@ class LiveMigrationTest {
 
   @Test
   void cleanupEndsTheBlockOfAFailedArrival() {
-    beginToMigrateWeb(
-        text ->
-            text.replaceFirst(
-                "operations: \\{monitor: 10s}",
-                "operations: [{operation: migrate_from, on-fail: block}, {operation: monitor, interval: 10s}]"));
+    beginToMigrateWeb(text ->
+        text.replaceFirst(
+            "operations: \\{monitor: 10s}",
+            "operations: [{operation: migrate_from, on-fail: block}, {operation: monitor, interval: 10s}]"));
     cluster.machine(target).services.failingTasks.add("migrate_from");
     cluster.awaitLog("web on " + target + ": migrate_from failed");
     cluster.succeed("cleanup", Map.of("resource", "web"));

@@ -131,15 +131,14 @@ class NodeChangesTest {
       Map.of(
               "{n1: {id: n2}, n2: {id: n1}}", "by which the cluster knows",
               "[n1, N2]", "`n2` is missing")
-          .forEach(
-              (nodes, error) ->
-                  assertThat(
-                          cluster
-                              .send(
-                                  "config-apply",
-                                  Map.of("name", "c.yaml", "text", text.replace("[n1, n2]", nodes)))
-                              .text())
-                      .contains(error));
+          .forEach((nodes, error) ->
+              assertThat(
+                      cluster
+                          .send(
+                              "config-apply",
+                              Map.of("name", "c.yaml", "text", text.replace("[n1, n2]", nodes)))
+                          .text())
+                  .contains(error));
     }
   }
 

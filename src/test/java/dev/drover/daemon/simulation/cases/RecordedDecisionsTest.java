@@ -30,10 +30,8 @@ class RecordedDecisionsTest {
   private static List<String> actions(ScriptedCluster cluster, String node, Decider decider) {
     return new RecordingCheck(cluster.simulation)
         .checkAll().stream()
-            .filter(
-                recording ->
-                    recording.summary().node().equals(node)
-                        && recording.summary().decider() == decider)
+            .filter(recording ->
+                recording.summary().node().equals(node) && recording.summary().decider() == decider)
             .flatMap(recording -> recording.plan().actions().stream())
             .toList();
   }
@@ -72,10 +70,8 @@ class RecordedDecisionsTest {
 
       assertThat(actions(cluster, "n1", Decider.WITHOUT_QUORUM)).contains("stop web on n1");
       assertThat(list(cluster, "n1").recordings())
-          .anyMatch(
-              summary ->
-                  summary.decider() == Decider.WITHOUT_QUORUM
-                      && summary.subjects().contains("web"));
+          .anyMatch(summary ->
+              summary.decider() == Decider.WITHOUT_QUORUM && summary.subjects().contains("web"));
     }
   }
 

@@ -209,15 +209,14 @@ class RecordingCommandsTest {
     Recording restart = first("stop web on n1");
     List<String> digests =
         restart.state().status().nodes().stream()
-            .flatMap(
-                node ->
-                    Stream.concat(
-                        Stream.ofNullable(node.attributes().get("#digests-all")),
-                        node.history().stream()
-                            .filter(history -> !Set.of("disk", "app").contains(history.resource()))
-                            .flatMap(history -> history.operations().stream())
-                            .flatMap(
-                                record -> Stream.ofNullable(record.attributes().get("op-digest")))))
+            .flatMap(node ->
+                Stream.concat(
+                    Stream.ofNullable(node.attributes().get("#digests-all")),
+                    node.history().stream()
+                        .filter(history -> !Set.of("disk", "app").contains(history.resource()))
+                        .flatMap(history -> history.operations().stream())
+                        .flatMap(
+                            record -> Stream.ofNullable(record.attributes().get("op-digest")))))
             .toList();
     String masked =
         new String(

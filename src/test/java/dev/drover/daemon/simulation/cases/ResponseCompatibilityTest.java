@@ -90,7 +90,8 @@ class ResponseCompatibilityTest {
         # Overrides set by commands:
         # - `standby` of n2 is `on`
         # - the option `batch-limit` is `5`
-        # - web is moved to n2""";
+        # - web is moved to n2\
+        """;
 
     assertEquals(Long.toString(change.index()), send(new ShowConfigurationIndex()).text());
     CommandResponse shown = send(new ShowConfiguration());

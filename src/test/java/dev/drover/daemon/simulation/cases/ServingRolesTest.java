@@ -21,10 +21,9 @@ import org.junit.jupiter.api.Test;
 class ServingRolesTest {
   private static List<String> primaries(ScriptedCluster cluster) {
     return Stream.of("n1", "n2", "n3")
-        .filter(
-            node ->
-                cluster.machine(node).member().stream()
-                    .anyMatch(member -> member.health().roles().get("db") == Role.PROMOTED))
+        .filter(node ->
+            cluster.machine(node).member().stream()
+                .anyMatch(member -> member.health().roles().get("db") == Role.PROMOTED))
         .toList();
   }
 
@@ -33,9 +32,8 @@ class ServingRolesTest {
     for (int i = 0; i < 1200; i++) {
       cluster.runFor(Duration.ofMillis(50));
       assertThat(primaries(cluster))
-          .allMatch(
-              node ->
-                  cluster.machine(node).services.state("db") == SimulatedServices.State.PROMOTED);
+          .allMatch(node ->
+              cluster.machine(node).services.state("db") == SimulatedServices.State.PROMOTED);
     }
     assertThat(primaries(cluster)).as(cluster::log).hasSize(1);
     return primaries(cluster).get(0);

@@ -113,10 +113,9 @@ class SwitchoverWatchTest {
   private List<String> hosts() {
     State serving = shipped.program.equals("db") ? State.PROMOTED : State.STARTED;
     return cluster.simulation.setup.nodeNames().stream()
-        .filter(
-            node ->
-                cluster.isRunning(shipped.address, node)
-                    && services(node).state(shipped.program) == serving)
+        .filter(node ->
+            cluster.isRunning(shipped.address, node)
+                && services(node).state(shipped.program) == serving)
         .toList();
   }
 
@@ -419,10 +418,9 @@ class SwitchoverWatchTest {
     ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
     leader
         .loop()
-        .execute(
-            () -> {
-              var unused = leader.replica().append(entry);
-            });
+        .execute(() -> {
+          var unused = leader.replica().append(entry);
+        });
     id = SwitchoverId.of(move);
     pass(1);
     await(progress -> progress.phase() == Phase.WATCHING);

@@ -130,9 +130,8 @@ class TwoMemberFailoverTest {
           events
               .lines()
               .filter(line -> line.matches(".*(spare on n2: stop|n2 continues alone).*"))
-              .map(
-                  line ->
-                      line.replaceFirst(".*(spare on n2: stop \\w+|n2 continues alone).*", "$1"))
+              .map(line ->
+                  line.replaceFirst(".*(spare on n2: stop \\w+|n2 continues alone).*", "$1"))
               .toList(),
           events);
     }

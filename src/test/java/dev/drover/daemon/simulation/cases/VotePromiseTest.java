@@ -25,14 +25,13 @@ class VotePromiseTest {
     try (ScriptedCluster cluster = ScriptedCluster.started(2, Setup.Feature.PRIORITY_DELAY)) {
       AtomicBoolean isPaused = new AtomicBoolean();
       // The network asks this filter just before it delivers the grant.
-      cluster.simulation.network.cuts.add(
-          (from, to, link) -> {
-            if (!isPaused.get() && cluster.isLogged(GRANT)) {
-              isPaused.set(true);
-              cluster.machine("n1").pause(DaemonProcess.EVENT_LOOP, Duration.ofSeconds(8));
-            }
-            return false;
-          });
+      cluster.simulation.network.cuts.add((from, to, link) -> {
+        if (!isPaused.get() && cluster.isLogged(GRANT)) {
+          isPaused.set(true);
+          cluster.machine("n1").pause(DaemonProcess.EVENT_LOOP, Duration.ofSeconds(8));
+        }
+        return false;
+      });
       Runnable unblock = cluster.begin(Step.Kind.BLOCK_REPLICATION, "n2");
       cluster.await("the grant waits in n1", isPaused::get);
       cluster.runFor(Duration.ofMillis(100));

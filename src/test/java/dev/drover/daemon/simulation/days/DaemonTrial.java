@@ -122,18 +122,17 @@ final class DaemonTrial implements AutoCloseable {
     }
     assertTrue(cluster.time.runUntil(this::isQuiet, LIMIT), "the daemons do not come to rest");
     Map<String, Set<String>> servingNodes = new TreeMap<>();
-    services.forEach(
-        (service, primitives) -> {
-          Set<String> useful = usefulNodes(service, primitives);
-          servingNodes.put(service, useful);
-          // A service that is left without its instance or blocks is affected, even if it runs on.
-          boolean lacksBlocks =
-              !nodesWithoutBlocks.isEmpty()
-                  && primitives.stream().anyMatch(file.chainServices()::contains);
-          if (useful.isEmpty() && (lacksBlocks || !servingNodes(primitives).isEmpty())) {
-            disturbed.add(service);
-          }
-        });
+    services.forEach((service, primitives) -> {
+      Set<String> useful = usefulNodes(service, primitives);
+      servingNodes.put(service, useful);
+      // A service that is left without its instance or blocks is affected, even if it runs on.
+      boolean lacksBlocks =
+          !nodesWithoutBlocks.isEmpty()
+              && primitives.stream().anyMatch(file.chainServices()::contains);
+      if (useful.isEmpty() && (lacksBlocks || !servingNodes(primitives).isEmpty())) {
+        disturbed.add(service);
+      }
+    });
     servingNodes.values().forEach(names -> names.removeAll(nodesWithoutNetwork));
     return new FaultOutcome(
         servingNodes, disturbed, new TreeSet<>(cluster.powerSwitch.fencedNodes));
@@ -145,17 +144,15 @@ final class DaemonTrial implements AutoCloseable {
   }
 
   private void askAsClient() {
-    services.forEach(
-        (service, primitives) -> {
-          boolean isServed =
-              usefulNodes(service, primitives).stream()
-                  .anyMatch(
-                      node ->
-                          !nodesWithoutNetwork.contains(node)
-                              && primitives.stream()
-                                  .noneMatch(each -> farBehind.contains(node + " " + each)));
-          downtimes.merge(service, isServed ? Duration.ZERO : INTERVAL, Duration::plus);
-        });
+    services.forEach((service, primitives) -> {
+      boolean isServed =
+          usefulNodes(service, primitives).stream()
+              .anyMatch(node ->
+                  !nodesWithoutNetwork.contains(node)
+                      && primitives.stream()
+                          .noneMatch(each -> farBehind.contains(node + " " + each)));
+      downtimes.merge(service, isServed ? Duration.ZERO : INTERVAL, Duration::plus);
+    });
   }
 
   /** A check may fail long after its fault, while the service still counts as available. */
@@ -179,10 +176,8 @@ final class DaemonTrial implements AutoCloseable {
 
   private boolean isMonitorAwaited() {
     return nodes.stream()
-        .flatMap(
-            node ->
-                Stream.concat(
-                    node.services.failingOnce.stream(), node.services.hangingOnce.stream()))
+        .flatMap(node ->
+            Stream.concat(node.services.failingOnce.stream(), node.services.hangingOnce.stream()))
         .anyMatch(call -> call.startsWith("monitor "));
   }
 
@@ -196,17 +191,16 @@ final class DaemonTrial implements AutoCloseable {
     if (nodes.stream().anyMatch(node -> node.services.hasHangingCall())) {
       lastChangeMillis = cluster.time.millis();
     }
-    services.forEach(
-        (service, primitives) -> {
-          List<State> states = new ArrayList<>();
-          nodes.forEach(node -> primitives.forEach(each -> states.add(reachableState(node, each))));
-          if (!states.equals(lastStates.put(service, states))) {
-            disturbed.add(service);
-            if (primitives.stream().noneMatch(this::restartsWithoutPause)) {
-              lastChangeMillis = cluster.time.millis();
-            }
-          }
-        });
+    services.forEach((service, primitives) -> {
+      List<State> states = new ArrayList<>();
+      nodes.forEach(node -> primitives.forEach(each -> states.add(reachableState(node, each))));
+      if (!states.equals(lastStates.put(service, states))) {
+        disturbed.add(service);
+        if (primitives.stream().noneMatch(this::restartsWithoutPause)) {
+          lastChangeMillis = cluster.time.millis();
+        }
+      }
+    });
   }
 
   private State reachableState(SimulatedMachine node, String primitive) {

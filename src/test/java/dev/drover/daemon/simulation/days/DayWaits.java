@@ -54,9 +54,8 @@ final class DayWaits {
       case CHECK_STARTUP ->
           state
               .check()
-              .filter(
-                  check ->
-                      state.nodes.stream().anyMatch(each -> state.isSickDuringStartup(each, check)))
+              .filter(check ->
+                  state.nodes.stream().anyMatch(each -> state.isSickDuringStartup(each, check)))
               .isPresent();
       default -> false;
     };
@@ -118,11 +117,10 @@ final class DayWaits {
   private static boolean hasPartInMaintenance(TrueState state) {
     return state.nodes.stream()
         .filter(node -> state.steps.lasts(Kind.MAINTENANCE, node))
-        .anyMatch(
-            node ->
-                state.service.parts().stream()
-                    .filter(part -> !state.file.isCloned(part))
-                    .anyMatch(part -> node.services.state(part).isActive()));
+        .anyMatch(node ->
+            state.service.parts().stream()
+                .filter(part -> !state.file.isCloned(part))
+                .anyMatch(part -> node.services.state(part).isActive()));
   }
 
   /** In the shipped files, a resource with a utilization fills its node. */
@@ -131,22 +129,20 @@ final class DayWaits {
         .file
         .configuration()
         .allResources()
-        .anyMatch(
-            other ->
-                !other.utilization().isEmpty()
-                    && !state.service.parts().contains(other.id())
-                    && machine.services.state(other.id()).isActive());
+        .anyMatch(other ->
+            !other.utilization().isEmpty()
+                && !state.service.parts().contains(other.id())
+                && machine.services.state(other.id()).isActive());
   }
 
   private static boolean prefersAnotherNode(TrueState state, SimulatedMachine machine) {
     List<SettingSet> defaults = state.file.configuration().resourceDefaults();
     return !SettingSet.combine(defaults).containsKey("resource-stickiness")
         && state.file.configuration().locations().stream()
-            .anyMatch(
-                location ->
-                    state.service.movedResource().equals(location.resource())
-                        && !machine.name.equals(location.node())
-                        && attractsServices(state, state.cluster.machine(location.node())));
+            .anyMatch(location ->
+                state.service.movedResource().equals(location.resource())
+                    && !machine.name.equals(location.node())
+                    && attractsServices(state, state.cluster.machine(location.node())));
   }
 
   /** A member whose data directory is full still runs services, as a worker node does. */

@@ -78,12 +78,11 @@ class ExploreMatchesDaemonsTest {
   static Stream<Arguments> clusters() {
     return Stream.of(ShippedCluster.values())
         .filter(cluster -> !cluster.hasWitness())
-        .flatMap(
-            cluster ->
-                Stream.of(Topology.values())
-                    .filter(topology -> topology.suits(cluster.file()))
-                    .filter(topology -> maySelect(prefix(cluster, topology)))
-                    .map(topology -> Arguments.of(cluster, topology)));
+        .flatMap(cluster ->
+            Stream.of(Topology.values())
+                .filter(topology -> topology.suits(cluster.file()))
+                .filter(topology -> maySelect(prefix(cluster, topology)))
+                .map(topology -> Arguments.of(cluster, topology)));
   }
 
   private static String prefix(ShippedCluster cluster, Topology topology) {

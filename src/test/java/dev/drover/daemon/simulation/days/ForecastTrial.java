@@ -130,11 +130,10 @@ final class ForecastTrial {
   private boolean hostsService(String node) {
     SimulatedServices services = simulation.machine(node).services;
     return shipped.service.parts().stream()
-        .allMatch(
-            part ->
-                shipped.file().maxPromoted(part) > 0
-                    ? services.mayBePromoted(part)
-                    : services.runs(part));
+        .allMatch(part ->
+            shipped.file().maxPromoted(part) > 0
+                ? services.mayBePromoted(part)
+                : services.runs(part));
   }
 
   /** Runs a line of the cases. */
@@ -174,11 +173,10 @@ final class ForecastTrial {
       PolicyForecast.check(text, withForecastSigner(calls, text), this::hasAgent);
       return;
     }
-    forecasts.forEach(
-        (source, text) ->
-            assertThat(callsIn(text))
-                .as("%s, `%s`, forecast for the %s:%n%s", shipped, command, source, text)
-                .isEqualTo(withForecastSigner(withForecastPrimary(calls, text), text)));
+    forecasts.forEach((source, text) ->
+        assertThat(callsIn(text))
+            .as("%s, `%s`, forecast for the %s:%n%s", shipped, command, source, text)
+            .isEqualTo(withForecastSigner(withForecastPrimary(calls, text), text)));
   }
 
   /** A start on a node that the forecast names as the alternative counts as the listed start. */
@@ -187,11 +185,10 @@ final class ForecastTrial {
     RIVAL
         .matcher(forecast)
         .results()
-        .forEach(
-            rival ->
-                listed.put(
-                    "start %s %s".formatted(rival.group(1), rival.group(2)),
-                    "start %s %s".formatted(rival.group(1), rival.group(3))));
+        .forEach(rival ->
+            listed.put(
+                "start %s %s".formatted(rival.group(1), rival.group(2)),
+                "start %s %s".formatted(rival.group(1), rival.group(3))));
     return calls.stream().map(call -> listed.getOrDefault(call, call)).sorted().toList();
   }
 
@@ -292,10 +289,9 @@ final class ForecastTrial {
         .matcher(summary)
         .results()
         .filter(line -> !line.group(4).contains("blocked") && hasAgent(line.group(2)))
-        .flatMap(
-            line ->
-                callsOf(line.group(1), line.group(2), List.of(line.group(3).strip().split(" ")))
-                    .stream())
+        .flatMap(line ->
+            callsOf(line.group(1), line.group(2), List.of(line.group(3).strip().split(" ")))
+                .stream())
         .sorted()
         .toList();
   }

@@ -122,13 +122,12 @@ final class LeftAloneCheck {
         || (steps.happened(Kind.LAG, machine, AFTERMATH_SECONDS)
             && state.check().flatMap(CheckConfig::maxBehind).isPresent())
         || Stream.of(Kind.KILL_INSTANCE, Kind.HANG_SERVICE)
-            .anyMatch(
-                kind ->
-                    steps.happened(
-                        kind,
-                        1,
-                        entry ->
-                            entry.machine == machine
-                                && state.service.parts().contains(entry.step.argument())));
+            .anyMatch(kind ->
+                steps.happened(
+                    kind,
+                    1,
+                    entry ->
+                        entry.machine == machine
+                            && state.service.parts().contains(entry.step.argument())));
   }
 }

@@ -153,15 +153,14 @@ enum OrdinaryEvent {
         .replace("BESIDE", cluster == ShippedCluster.RELIEVE_BUSY_NODE ? Step.HOST : Step.BYSTANDER)
         .lines()
         .map(Step::parse)
-        .map(
-            step ->
-                new Step(
-                    atMillis + step.atMillis(),
-                    step.trigger(),
-                    step.kind(),
-                    step.node(),
-                    step.argument(),
-                    step.durationMillis()))
+        .map(step ->
+            new Step(
+                atMillis + step.atMillis(),
+                step.trigger(),
+                step.kind(),
+                step.node(),
+                step.argument(),
+                step.durationMillis()))
         .toList();
   }
 }

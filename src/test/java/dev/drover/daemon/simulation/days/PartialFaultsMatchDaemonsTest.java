@@ -55,13 +55,8 @@ class PartialFaultsMatchDaemonsTest {
     try (SimulatedCluster daemons = boot(setup)) {
       String leader =
           nodes.stream()
-              .filter(
-                  name ->
-                      daemons
-                          .machine(name)
-                          .member()
-                          .map(member -> member.activeLeader())
-                          .isPresent())
+              .filter(name ->
+                  daemons.machine(name).member().map(member -> member.activeLeader()).isPresent())
               .findFirst()
               .orElseThrow();
       Step cut =

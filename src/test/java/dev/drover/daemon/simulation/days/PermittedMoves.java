@@ -84,11 +84,10 @@ final class PermittedMoves {
   private boolean canRun(ResourceConfig other, String host) {
     Score colocation = colocationScore(other);
     return nodes.stream()
-        .anyMatch(
-            node ->
-                node.name.equals(host)
-                    ? !colocation.isMinusInfinity() && accepts(node, List.of(service, other))
-                    : !colocation.isInfinity() && accepts(node, List.of(other)));
+        .anyMatch(node ->
+            node.name.equals(host)
+                ? !colocation.isMinusInfinity() && accepts(node, List.of(service, other))
+                : !colocation.isInfinity() && accepts(node, List.of(other)));
   }
 
   private boolean accepts(Node node, List<ResourceConfig> resources) {

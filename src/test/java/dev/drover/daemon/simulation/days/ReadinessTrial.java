@@ -169,10 +169,9 @@ final class ReadinessTrial {
   private boolean promises(ClusterReadiness readiness, Trigger trigger) {
     List<String> services =
         shipped.file().configuration().resources().stream()
-            .filter(
-                root ->
-                    root.selfAndDescendants()
-                        .anyMatch(part -> shipped.service.parts().contains(part.id())))
+            .filter(root ->
+                root.selfAndDescendants()
+                    .anyMatch(part -> shipped.service.parts().contains(part.id())))
             .map(ResourceConfig::id)
             .toList();
     long promised =

@@ -153,10 +153,9 @@ final class RecoversCheck {
         ? Optional.empty()
         : state.nodes.stream()
             .filter(state::isHealthy)
-            .filter(
-                machine ->
-                    Stream.of(Wait.values())
-                        .noneMatch(wait -> DayWaits.holdsBack(wait, state, machine)))
+            .filter(machine ->
+                Stream.of(Wait.values())
+                    .noneMatch(wait -> DayWaits.holdsBack(wait, state, machine)))
             .findFirst();
   }
 

@@ -72,10 +72,9 @@ final class RowComparison {
     for (Row row : table.rows()) {
       Map<FaultSequence, TimelineDowntimes> timelines = new HashMap<>();
       row.sequences()
-          .forEach(
-              each ->
-                  timelines.put(
-                      each, new TimelineDowntimes(planner, start, each, waitAfter(each, row))));
+          .forEach(each ->
+              timelines.put(
+                  each, new TimelineDowntimes(planner, start, each, waitAfter(each, row))));
       compareWithTimelines(row, List.copyOf(timelines.values()));
       for (FaultSequence each : TRIES_ALL ? row.sequences() : row.sequences().subList(0, 1)) {
         predictions

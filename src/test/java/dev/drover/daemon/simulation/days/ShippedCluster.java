@@ -76,10 +76,9 @@ enum ShippedCluster {
     return Stream.of(values())
         .filter(cluster -> cluster.path.equals(file.path()))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "found `" + file.path() + "`, expected a file that ShippedCluster lists"))
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "found `" + file.path() + "`, expected a file that ShippedCluster lists"))
         .service;
   }
 

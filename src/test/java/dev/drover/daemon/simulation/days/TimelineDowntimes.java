@@ -44,11 +44,10 @@ final class TimelineDowntimes {
   boolean waitsForExpiry() {
     return actions.stream()
         .filter(each -> !each.succeeded() && each.action().task() != Task.MONITOR)
-        .anyMatch(
-            failed ->
-                actions.stream()
-                    .filter(each -> each.startTime().isAfter(failed.endTime().plusSeconds(60)))
-                    .anyMatch(each -> each.action().task() == Task.CLEAR_FAIL_COUNT));
+        .anyMatch(failed ->
+            actions.stream()
+                .filter(each -> each.startTime().isAfter(failed.endTime().plusSeconds(60)))
+                .anyMatch(each -> each.action().task() == Task.CLEAR_FAIL_COUNT));
   }
 
   private String lineOfDowntimes(List<StepReport> steps) {
