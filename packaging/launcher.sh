@@ -197,6 +197,8 @@ choose_options() {
       options="$options -XX:MetaspaceSize=128m"
       options="$options -XX:ReservedCodeCacheSize=32m -Xss512k -XX:+ExitOnOutOfMemoryError"
       options="$options $no_cgroups $no_spawn_helper"
+      # On two cores, Java 25 runs the background tasks of all libraries on one thread, where Java 17 starts one for each
+      [ "$version" -lt 25 ] || options="$options -Djava.util.concurrent.ForkJoinPool.common.parallelism=8"
       # the process that tries new rules uses the archive of commands, which has the compiler
       export DROVER_COMMAND_ARCHIVE="$archive"
       [ ! -r "$daemon_archive" ] || archive=$daemon_archive

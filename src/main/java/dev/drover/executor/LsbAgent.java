@@ -3,6 +3,7 @@ package dev.drover.executor;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
+import dev.drover.format.DaemonThreads;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
@@ -34,7 +35,8 @@ public final class LsbAgent implements ResourceAgent {
 
   private static final long POLL_MILLIS = 250;
   private static final Executor AFTER_PAUSE =
-      CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS);
+      CompletableFuture.delayedExecutor(
+          POLL_MILLIS, TimeUnit.MILLISECONDS, task -> DaemonThreads.start("lsb-status", task));
   private static final OperationResult STILL_RUNNING =
       new OperationResult(
           OperationResult.ERROR,

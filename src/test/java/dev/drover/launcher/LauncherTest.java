@@ -308,6 +308,8 @@ class LauncherTest {
     start("daemon");
     assertThat(lastCall()).contains("launchMechanism=VFORK").doesNotContain(permissions);
     createFakeJava("25");
+    start("daemon");
+    assertThat(lastCall()).contains("ForkJoinPool.common.parallelism=8");
     start("demo");
     assertThat(lastCall()).contains("launchMechanism=FORK", permissions);
     assertThat(javaCalls())

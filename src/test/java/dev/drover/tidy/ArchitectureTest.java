@@ -10,6 +10,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
@@ -25,6 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -116,6 +119,22 @@ class ArchitectureTest {
           + "|util\\.concurrent\\.(Executors\\.new\\w+|ThreadLocalRandom\\.current))\\(.*";
 
   /** The package {@code policy} has the classes that are generated from the rules. */
+  /** On a machine with two cores, the common pool of Java 25 has one thread, which can be busy. */
+  @Test
+  void noTaskRunsInTheCommonPool() {
+    noClasses()
+        .should()
+        .callMethodWhere(describe("uses the common pool", ArchitectureTest::usesCommonPool))
+        .check(CLASSES);
+  }
+
+  private static boolean usesCommonPool(JavaMethodCall call) {
+    return call.getTargetOwner().isAssignableTo(CompletionStage.class)
+        && call.getName().matches(".*Async|delayedExecutor")
+        && call.getTarget().getRawParameterTypes().stream()
+            .noneMatch(type -> type.isEquivalentTo(Executor.class));
+  }
+
   @Test
   void everyPackageHasALayer() {
     String[] known =

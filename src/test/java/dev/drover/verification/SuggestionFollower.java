@@ -80,6 +80,7 @@ final class SuggestionFollower {
     for (Object report : reported) {
       if (report instanceof AgentMetadata metadata) {
         collector.addMetadata("stonith:fence_apc", metadata);
+        collector.addMetadata("ocf:drover:pgsql-rejoin", metadata);
       } else if (!(report instanceof Change)) {
         collector.addFact(report);
       }

@@ -1,5 +1,6 @@
 package dev.drover.executor.process;
 
+import dev.drover.format.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -8,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Runs a program with a large input, waits until it ends, and kills it after a timeout. */
@@ -50,7 +50,7 @@ public final class TimeLimitedProgram {
               .start();
       try {
         // On another thread, because writing blocks if the program does not read.
-        var unused = CompletableFuture.runAsync(() -> writeInput(process, input));
+        DaemonThreads.start("program-input", () -> writeInput(process, input));
         boolean hasExited = process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
         String output = readBeginning(outputFile, maxCharacters).strip();
         return new Result(

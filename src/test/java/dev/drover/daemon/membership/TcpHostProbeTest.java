@@ -55,7 +55,8 @@ class TcpHostProbeTest {
     try (FullQueue fullQueue = new FullQueue()) {
       CompletableFuture<Result> result =
           CompletableFuture.supplyAsync(
-              () -> hostProbe.probe(address(fullQueue.socket), Duration.ofMillis(900)).join());
+              () -> hostProbe.probe(address(fullQueue.socket), Duration.ofMillis(900)).join(),
+              task -> new Thread(task).start());
       await().pollDelay(Duration.ofMillis(50)).until(() -> true);
       fullQueue.acceptTwo();
       assertEquals(Result.ACCEPTED, result.join());
