@@ -8,7 +8,7 @@
 steps=(start ready reboot-standby-cleanly reboot-primary-cleanly off-standby-and-continue reboot-as-standby-connects)
 steps+=(reboot-as-waiting-begins reboot-after-return off-while-alone off-and-continue switchover kill restart ready)
 steps+=(off-in-bulk-load off-standby-in-bulk-load reboot-in-promotion off-former-primary-in-promotion reboot-for-patches reboot-after-ended-wait)
-steps+=(restore-database ready)
+steps+=(leave-after-maintenance ready restore-database ready)
 lossless=${steps[*]}
 
 # Each device becomes a management controller, and gets an outlet as its second level.

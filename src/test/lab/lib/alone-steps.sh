@@ -151,6 +151,14 @@ step_reboot-after-ended-wait() {
   return_to_pair "$primary"
 }
 
+# The primary is demoted before any monitor has confirmed the standby again.
+step_leave-after-maintenance() {
+  local former=$primary node
+  node=$(standby)
+  operate property set maintenance-mode=true --wait && operate node standby "$former" && operate property unset maintenance-mode &&
+    settle "$node" "$node" && operate node unstandby "$former" && settle "$node"
+}
+
 # The manual's restore. The backup is taken when the database has stopped, so that the client misses nothing.
 step_restore-database() {
   local node data=${pid_file%/*}

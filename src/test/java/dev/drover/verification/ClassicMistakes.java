@@ -250,7 +250,7 @@ final class ClassicMistakes {
         reports(
                 "parameter-invalid",
                 "pg",
-                requiring("select", "strict"),
+                requiring("select", "5", "strict"),
                 primitive("pg", "ocf:drover:pgsql-rejoin", "wait: Strict"))
             .unless("Strict => strict"));
   }

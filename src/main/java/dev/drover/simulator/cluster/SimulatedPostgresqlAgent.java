@@ -14,6 +14,7 @@ import dev.drover.simulator.scenario.ConfigurationChange.NodeAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +43,9 @@ public final class SimulatedPostgresqlAgent {
   private final SimulatedWorld world;
   private final Map<String, Replication> replications = new HashMap<>();
   private final Map<Standby, SimulatedTimer.Task> returns = new HashMap<>();
+
+  /** The standbys that are marked only because their primary was unmanaged, with that primary. */
+  private final Map<Standby, String> unattended = new LinkedHashMap<>();
 
   /** A standby that runs and is marked at first has some other fault, so it keeps its mark. */
   SimulatedPostgresqlAgent(SimulatedWorld world) {
@@ -139,7 +143,28 @@ public final class SimulatedPostgresqlAgent {
                 : "%s continues on %s with one copy";
         world.log().addNote(text.formatted(primitive, now.primary));
       }
-      findUnattendedPrimary(primitive).ifPresent(primary -> markOthers(primitive, primary));
+      findUnattendedPrimary(primitive)
+          .ifPresent(primary ->
+              markOthers(primitive, primary)
+                  .forEach(node -> unattended.put(new Standby(primitive, node), primary)));
+    }
+    new LinkedHashMap<>(unattended).forEach(this::followDemotion);
+  }
+
+  /** A standby that has received all WAL of a demoted primary lifts its own mark. */
+  private void followDemotion(Standby standby, String primary) {
+    Map<String, Role> roles =
+        SimulatedMachines.rolesByMachine(world.machines().runningServices(), standby.primitive);
+    boolean isStreaming =
+        roles.containsKey(standby.node)
+            && world.membership().partitions().stream()
+                .anyMatch(
+                    partition -> partition.contains(primary) && partition.contains(standby.node));
+    if (!isStreaming || !isMarked(standby.primitive, standby.node)) {
+      unattended.remove(standby);
+    } else if (roles.get(primary) == Role.UNPROMOTED) {
+      unattended.remove(standby);
+      setMark(standby.primitive, standby.node, false);
     }
   }
 

@@ -96,6 +96,20 @@ class SimulatedPostgresqlTest {
   }
 
   @Test
+  void standbyIsPromotedIfAMaintenanceEndsWithADemotion() throws InputException {
+    ScenarioEvent begin = new NodeAttributes("a", Map.of("maintenance", "true"));
+    StartingPoint start = start("");
+    ScenarioSimulator simulator = new ScenarioSimulator(PLANNER, start.scenario());
+    start.scenario().steps().forEach(simulator::runUnchecked);
+    simulator.runUnchecked(new Step(null, List.of(begin), List.of()));
+
+    ScenarioEvent end = new NodeAttributes("a", Map.of("maintenance", "false", "standby", "true"));
+    StepReport step = simulator.runUnchecked(new Step(null, List.of(end), List.of()));
+
+    assertThat(step.servicesAfter().get("b")).containsValue(Role.PROMOTED);
+  }
+
+  @Test
   void failedPromotionLeavesTheFormerPrimaryEligible() throws InputException {
     ScenarioEvent failure = new AgentEvent.OperationFails("db", "promote", "b", 1, 1, "");
     StepReport step =
