@@ -32,7 +32,9 @@ report_durability() {
     asynchronous) report_asynchronous_mode ;;
     synchronous | strict) report_synchronous_mode ;;
   esac
-  ((${#awaited_senders[@]} >= $(required_standbys "$synchronous_names"))) || report_outage "$(describe_outage)"
+  ((${#awaited_senders[@]} < $(required_standbys "$synchronous_names"))) || return 0
+  ((${#awaited_senders[@]} > 0)) || report_obstacle "no synchronous standby streams, so none would receive the last WAL; bring one back"
+  report_outage "$(describe_outage)"
 }
 
 examine_standby() {

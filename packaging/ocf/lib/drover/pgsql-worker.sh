@@ -99,6 +99,13 @@ is_left_behind() {
     ! is_streaming && ! is_trusted_without_primary
 }
 
+# The primary keeps the score of a synchronous standby that is away. Once this one would refuse its promotion, `status` must know.
+has_outlived_trust() {
+  local -x DROVER_TOOL_TIMEOUT=1
+  ! is_trusted && ! is_held && [[ $(score_of "$this_node") = "$STANDBY_SCORE" && $(other_nodes) != *$'\n'* ]] &&
+    promoted_elsewhere >/dev/null && ! is_streaming
+}
+
 resume_recovery() {
   log "no standby was promoted, so the crash recovery continues"
   end_server
@@ -125,6 +132,7 @@ work() {
   if is_parked; then set_claim "$NO_STREAM" & else find_and_publish_stream; fi
   # A daemon that restarts forgets a failed fencing.
   if is_left_behind || DROVER_TOOL_TIMEOUT=3 has_fencing_failed_since_stream; then end_trust; fi
+  ! has_outlived_trust || outdate_itself
   ! is_outdated "$this_node" || note_outdated
   is_parked || seek_promotion
   if is_parked; then

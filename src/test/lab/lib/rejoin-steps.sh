@@ -72,8 +72,9 @@ step_stalled-standby() {
   in_node "$node" nft 'add table ip stall; add chain ip stall out { type filter hook output priority 0; };
     add rule ip stall out ip daddr '"$VIP"' tcp dport 5432 drop'
   await_status 'db-streaming.*fail' || return
-  await_status 'cannot fail over' || true
   try "the switchover to $node was not refused" is_switchover_refused "$node" || return
+  # A synchronous standby can take over until max_silence has passed.
+  try "status does not say that a failover would not work" within 90 status_has 'cannot fail over' || true
   power off "$primary" && try "$primary was not fenced" within 60 was_fenced "$primary" || return
   sleep 10
   ! is_writable "$node" || problems+=("$node had stopped streaming, and was promoted")

@@ -221,6 +221,22 @@ case_standby-stays-eligible-while-commits-wait() {
   expect "the marks and scores" "$(marks) $(scores)" ' 1001 1000'
 }
 
+case_absent-standby-prevents-a-switchover-and-lowers-its-score-when-its-trust-ends() {
+  start_pair_that_may_continue
+  parameters=()
+  cut_replication
+  monitor_primary node1
+  examination_says 0 node1 '^drover-switchover-obstacle:no synchronous standby streams'
+  attempt node2
+  expect "the scores during the trust" "$(scores)" '1001 1000'
+  echo 1 >"$(state_file node2 trusted-until)"
+  attempt node2
+  monitor_primary node1
+  expect "the marks and scores" "$(marks) $(scores)" ' 1001 -1000'
+  lead node1
+  settle node1 node2
+}
+
 case_change-to-asynchronous-ends-the-record() {
   start_pair_that_may_continue
   reconfigure node1
