@@ -46,7 +46,7 @@ class HugePagesTest {
   private String javaOptions(String command) throws Exception {
     String script =
         """
-        cache=/nonexistent no_spawn_helper=
+        cache=/nonexistent no_spawn_helper= version=25
         . packaging/launcher.sh
         cd "$0"
         huge_page_modes=modes

@@ -43,7 +43,7 @@ class JvmHeapTest {
   private static String measureAsDaemon(String userOptions) throws Exception {
     String script =
         """
-        cache=/nonexistent no_spawn_helper= DROVER_JAVA_OPTIONS='%s'
+        cache=/nonexistent no_spawn_helper= version=25 DROVER_JAVA_OPTIONS='%s'
         . packaging/launcher.sh
         choose_options daemon
         exec "$0" $options $DROVER_JAVA_OPTIONS "$@"
