@@ -118,7 +118,6 @@ class ArchitectureTest {
           + "|util\\.Random\\.<init>|security\\.SecureRandom\\.<init>"
           + "|util\\.concurrent\\.(Executors\\.new\\w+|ThreadLocalRandom\\.current))\\(.*";
 
-  /** The package {@code policy} has the classes that are generated from the rules. */
   /** On a machine with two cores, the common pool of Java 25 has one thread, which can be busy. */
   @Test
   void noTaskRunsInTheCommonPool() {
@@ -135,6 +134,7 @@ class ArchitectureTest {
             .noneMatch(type -> type.isEquivalentTo(Executor.class));
   }
 
+  /** The package {@code policy} has the classes that are generated from the rules. */
   @Test
   void everyPackageHasALayer() {
     String[] known =
