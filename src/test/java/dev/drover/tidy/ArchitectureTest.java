@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
@@ -128,7 +127,7 @@ class ArchitectureTest {
   }
 
   private static boolean usesCommonPool(JavaMethodCall call) {
-    return call.getTargetOwner().isAssignableTo(CompletionStage.class)
+    return call.getTargetOwner().getPackageName().equals("java.util.concurrent")
         && call.getName().matches(".*Async|delayedExecutor")
         && call.getTarget().getRawParameterTypes().stream()
             .noneMatch(type -> type.isEquivalentTo(Executor.class));
