@@ -92,14 +92,23 @@ final class PlanBasis {
 
   /** Whether another decision has the same actions, agent calls and order as the transition. */
   boolean hasSamePlan(ExecutableDecision other) {
-    return steps(planned).equals(steps(other))
-        && dependencies(planned.decision()).equals(dependencies(other.decision()))
+    return hasSameActions(other)
         && limits(planned.decision()).equals(limits(other.decision()))
         && planned
             .decision()
             .assessment()
             .uncleanNodes()
             .equals(other.decision().assessment().uncleanNodes());
+  }
+
+  @SuppressWarnings("ReferenceEquality") // a simulation repeats decisions, which can be large
+  private boolean hasSameActions(ExecutableDecision other) {
+    boolean isRepeated =
+        planned.decision().transition() == other.decision().transition()
+            && planned.agentCalls() == other.agentCalls();
+    return isRepeated
+        || (steps(planned).equals(steps(other))
+            && dependencies(planned.decision()).equals(dependencies(other.decision())));
   }
 
   private static ExecutionPolicy limits(Decision decision) {

@@ -1,5 +1,6 @@
 package dev.drover.loading;
 
+import dev.drover.scheduler.IdlePeriodScheduler;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.rules.DecisionTimeLimit;
 import dev.drover.model.plan.Decision.Derivation;
@@ -40,9 +41,8 @@ public final class ScenarioDecisions {
    */
   public static TransitionPlanner create(Scheduler scheduler, boolean withDerivations) {
     DecisionDetail detail = withDerivations ? DecisionDetail.DERIVATIONS : DecisionDetail.SCORES;
-    return limitAndCache(
-            scheduler, (state, now) -> scheduler.decideWithAgentCalls(state, now, detail))
-        ::apply;
+    IdlePeriodScheduler periods = new IdlePeriodScheduler(scheduler, detail);
+    return limitAndCache(scheduler, periods::decideWithAgentCalls)::apply;
   }
 
   /** Creates the decision function of a single transition, which calls no agents. */

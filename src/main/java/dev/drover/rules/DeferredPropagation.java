@@ -1,5 +1,7 @@
 package dev.drover.rules;
 
+import org.drools.base.base.ObjectType;
+import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
@@ -41,8 +43,8 @@ final class DeferredPropagation {
   /** The nodes through which the facts of a pattern enter the joins of rules. */
   private record Input(int number, ObjectSink node, Pattern pattern) {}
 
-  /** One alternative of a rule, with all its inputs, and the number of its required patterns. */
-  private record Branch(int number, List<Input> inputs, int requiredPatterns) {}
+  /** One alternative of a rule, with all its inputs, and its required patterns. */
+  private record Branch(int number, List<Input> inputs, List<Pattern> required) {}
 
   /**
    * The memory of each session whose rules are running. Each fact looks it up many times, and with
@@ -54,6 +56,9 @@ final class DeferredPropagation {
   private final Map<Object, Input> inputs = new IdentityHashMap<>();
   private final List<Branch> branches = new ArrayList<>();
 
+  /** The branches that have a pattern for a class of facts, as far as they were asked for. */
+  private final Map<Class<?>, List<Branch>> readers = new ConcurrentHashMap<>();
+
   /** The last join of each nested group of conditions, by the node that receives its matches. */
   private final Map<Object, LeftTupleSource> subnetworks = new IdentityHashMap<>();
 
@@ -64,8 +69,7 @@ final class DeferredPropagation {
   DeferredPropagation(KieBase network) {
     List<LeftTupleSource> lastJoins = new ArrayList<>();
     for (ObjectTypeNode type : ((InternalRuleBase) network).getRete().getObjectTypeNodes()) {
-      // Drools inserts its initial fact itself.
-      visit(type, !type.getObjectType().isAssignableTo(InitialFact.class), lastJoins);
+      visit(type, type.getObjectType(), lastJoins);
     }
     lastJoins.forEach(this::addBranch);
     initiallyOpen = new boolean[inputs.size()];
@@ -74,19 +78,19 @@ final class DeferredPropagation {
       branch.inputs.forEach(input -> initiallyOpen[input.number] = false);
     }
     for (Branch branch : branches) {
-      if (branch.requiredPatterns == 0) {
+      if (branch.required.isEmpty()) {
         branch.inputs.forEach(input -> initiallyOpen[input.number] = true);
       }
     }
   }
 
   /** Takes over the inputs behind a test of single facts, and behind all further tests. */
-  private void visit(ObjectSource test, boolean isDeferred, List<LeftTupleSource> lastJoins) {
+  private void visit(ObjectSource test, ObjectType type, List<LeftTupleSource> lastJoins) {
     ObjectSink[] sinks = test.getObjectSinkPropagator().getSinks();
     List<ObjectSink> ownInputs = new ArrayList<>();
     for (ObjectSink sink : sinks) {
       if (sink instanceof ObjectSource furtherTest) {
-        visit(furtherTest, isDeferred, lastJoins);
+        visit(furtherTest, type, lastJoins);
       } else {
         ownInputs.add(sink);
       }
@@ -94,9 +98,17 @@ final class DeferredPropagation {
         visitJoins(first, lastJoins);
       }
     }
-    if (isDeferred && !ownInputs.isEmpty()) {
-      test.setObjectSinkPropagator(new Pattern(test.getObjectSinkPropagator(), ownInputs));
+    // Drools inserts its initial fact itself.
+    if (!type.isAssignableTo(InitialFact.class) && !ownInputs.isEmpty()) {
+      test.setObjectSinkPropagator(new Pattern(type, test.getObjectSinkPropagator(), ownInputs));
     }
+  }
+
+  private List<Branch> findReaders(Class<?> type) {
+    return branches.stream()
+        .filter(branch ->
+            branch.inputs.stream().anyMatch(input -> input.pattern.type.isAssignableFrom(type)))
+        .toList();
   }
 
   private void visitJoins(LeftTupleSource join, List<LeftTupleSource> lastJoins) {
@@ -117,7 +129,7 @@ final class DeferredPropagation {
     List<Input> all = new ArrayList<>();
     List<Pattern> required = new ArrayList<>();
     collectInputs(lastJoin, all, required);
-    Branch branch = new Branch(branches.size(), all, required.size());
+    Branch branch = new Branch(branches.size(), all, required);
     branches.add(branch);
     required.forEach(pattern -> pattern.requiredBy.add(branch));
   }
@@ -145,12 +157,14 @@ final class DeferredPropagation {
   /** Receives the facts that have passed all tests of a pattern that concern one fact only. */
   private final class Pattern extends SingleObjectSinkAdapter {
     private final int number = patterns.size();
+    private final ObjectType type;
     private final ObjectSink[] allSinks;
     private final ObjectSinkPropagator furtherTests;
     private final Input[] ownInputs;
     private final List<Branch> requiredBy = new ArrayList<>();
 
-    Pattern(ObjectSinkPropagator original, List<ObjectSink> inputNodes) {
+    Pattern(ObjectType type, ObjectSinkPropagator original, List<ObjectSink> inputNodes) {
+      this.type = type;
       patterns.add(this);
       allSinks = original.getSinks();
       ownInputs = new Input[inputNodes.size()];
@@ -217,6 +231,14 @@ final class DeferredPropagation {
       }
     }
 
+    /** Whether a rule that reads a class of facts has a fact for each other required pattern. */
+    boolean hasWakefulReader(Class<?> type) {
+      Predicate<Pattern> mayAccept =
+          pattern -> backlogs[pattern.number] != null || pattern.type.isAssignableFrom(type);
+      return readers.computeIfAbsent(type, DeferredPropagation.this::findReaders).stream()
+          .anyMatch(branch -> branch.required.stream().allMatch(mayAccept));
+    }
+
     private void add(
         Pattern pattern,
         InternalFactHandle fact,
@@ -227,7 +249,7 @@ final class DeferredPropagation {
         backlog = new Backlog();
         backlogs[pattern.number] = backlog;
         for (Branch branch : pattern.requiredBy) {
-          if (++matchedPatterns[branch.number] == branch.requiredPatterns) {
+          if (++matchedPatterns[branch.number] == branch.required.size()) {
             branch.inputs.forEach(input -> open(input, session));
           }
         }

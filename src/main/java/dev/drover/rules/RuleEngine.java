@@ -316,6 +316,15 @@ public final class RuleEngine {
     return isPackaged() ? List.of() : catalogue().rulesNotIn(BuiltInRules.read());
   }
 
+  /** Returns the files that a user has added or edited. */
+  public List<RuleFolder.RuleFile> ownFiles() {
+    if (isPackaged()) {
+      return List.of();
+    }
+    Set<String> builtIn = Set.copyOf(BuiltInRules.read().textsByName().values());
+    return folder.files().stream().filter(file -> !builtIn.contains(file.text())).toList();
+  }
+
   /** Returns the file and line of a rule. */
   public String positionOf(RuleDescription rule) {
     return folder.displayPath(rule.file()) + ":" + rule.line();

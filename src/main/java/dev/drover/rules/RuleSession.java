@@ -260,6 +260,14 @@ public final class RuleSession implements AutoCloseable {
     return entry != null && entry.getObjectSinkPropagator().size() > 0;
   }
 
+  /**
+   * Returns whether other facts of a class could have changed the conclusions so far. They could
+   * not if each rule that reads them lacks a fact of another class.
+   */
+  public boolean mayDependOn(Class<?> type) {
+    return withheldFacts.hasWakefulReader(type);
+  }
+
   /** Returns whether the session can no longer be used. */
   public boolean isClosed() {
     return isClosed;

@@ -198,8 +198,17 @@ final class DecisionStages {
         assessment.pacemakerConflicts());
   }
 
-  /** Closes the session, and builds the decision. */
-  FinishedDecision finish(Conclusions results) {
+  /** Returns how the clock can have influenced the stages that have run. */
+  ClockDependence findClockDependence() {
+    return ClockDependence.of(session, state.status().memory(), now);
+  }
+
+  /**
+   * Closes the session, and builds the decision.
+   *
+   * @param clockDependence that of all sessions of the decision
+   */
+  FinishedDecision finish(Conclusions results, ClockDependence clockDependence) {
     List<Conclusion> conclusions =
         detail == DecisionDetail.DERIVATIONS ? waitFacts.addTo(session.conclusions()) : List.of();
     JudgedExaminations examinations = examinationFacts.readConclusions(session);
@@ -222,6 +231,7 @@ final class DecisionStages {
         decisionInput,
         conclusions,
         scoreHistory,
+        clockDependence,
         complete -> makeExecutable(complete, plan, results));
   }
 

@@ -19,9 +19,10 @@ record FinishedDecision(
     DecisionInput input,
     List<Conclusion> conclusions,
     ScoreHistory scoreHistory,
+    ClockDependence clockDependence,
     Function<Decision, ExecutableDecision> execution) {
   FinishedDecision withDecision(Decision other) {
-    return new FinishedDecision(other, input, conclusions, scoreHistory, execution);
+    return new FinishedDecision(other, input, conclusions, scoreHistory, clockDependence, execution);
   }
 
   ExecutableDecision makeExecutable() {

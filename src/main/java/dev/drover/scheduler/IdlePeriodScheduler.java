@@ -1,5 +1,6 @@
 package dev.drover.scheduler;
 
+import org.jspecify.annotations.Nullable;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.TimeSettings;
 import dev.drover.model.plan.Action;
@@ -28,10 +29,12 @@ import java.util.stream.Stream;
  * Decides for a simulation, without running the rules for each minute or block of a period in which
  * nothing else changes.
  *
- * <p>The built-in rules compare the time with deadlines, and a deadline passes only once. If they
- * decide the same about a state at both ends of a period, they therefore do so in between. The
- * deadlines of a signer on two nodes can cancel each other out, so no period includes one. With
- * users' rules, or settings that depend on the date or on a block time, the rules run each time.
+ * <p>A decision that the clock has not influenced ({@link ClockDependence}) lasts until the next
+ * deadline, with any rules. The built-in rules also compare the time only with deadlines, and a
+ * deadline passes only once. If they decide the same about a state at both ends of a period, they
+ * therefore do so in between. The deadlines of a signer on two nodes can cancel each other out, so
+ * no period includes one. With settings that depend on the date or on a block time, the rules run
+ * each time.
  *
  * <p>This class is not thread-safe.
  */
@@ -51,11 +54,21 @@ public final class IdlePeriodScheduler {
   }
 
   private final Scheduler scheduler;
+  private final DecisionDetail detail;
   private final Deque<IdlePeriod> periods = new ArrayDeque<>();
   private Settings settings = Settings.of(Configuration.EMPTY);
 
+  /** Null until a decision has an age, because the answer needs the files of the rules. */
+  private @Nullable Boolean mayReadAges;
+
   public IdlePeriodScheduler(Scheduler scheduler) {
+    this(scheduler, DecisionDetail.ACTIONS);
+  }
+
+  /** Creates a scheduler whose decisions may have scores or derivations. */
+  public IdlePeriodScheduler(Scheduler scheduler, DecisionDetail detail) {
     this.scheduler = scheduler;
+    this.detail = detail;
   }
 
   /** Returns the same as {@link Scheduler#decideWithAgentCalls(ClusterState, Instant)}. */
@@ -66,18 +79,23 @@ public final class IdlePeriodScheduler {
       settings = Settings.of(state.configuration());
     }
     if (!mayHavePeriods(state)) {
-      return scheduler.decideWithAgentCalls(state, now);
+      return scheduler.decideWithAgentCalls(state, now, detail);
     }
-    StateWithoutBlocks key = StateWithoutBlocks.of(state, settings.signers);
+    StateWithoutBlocks key =
+        mayCompareEnds()
+            ? StateWithoutBlocks.of(state, settings.signers)
+            : new StateWithoutBlocks(state, List.of());
     Optional<IdlePeriod> period =
         periods.stream().filter(each -> each.contains(key, now)).findFirst();
     if (period.isPresent()) {
       return period.get().decide(state, now);
     }
-    ExecutableDecision decision = scheduler.decideWithAgentCalls(state, now);
-    if (!delaysAction(decision.decision())) {
+    FinishedDecision finished = scheduler.decide(state, now, detail);
+    ExecutableDecision decision = finished.makeExecutable();
+    boolean isTimeless = isTimeless(finished.clockDependence());
+    if (isTimeless || (mayCompareEnds() && !delaysAction(decision.decision()))) {
       Instant end = findDeadline(state, now, decision.decision()).minusSeconds(1);
-      periods.addFirst(new IdlePeriod(key, state, now, end, decision));
+      periods.addFirst(new IdlePeriod(key, state, now, end, decision, isTimeless));
       if (periods.size() > MAX_PERIODS) {
         periods.removeLast();
       }
@@ -85,10 +103,25 @@ public final class IdlePeriodScheduler {
     return decision;
   }
 
+  /** A derivation would show the age in a fact. */
+  private boolean isTimeless(ClockDependence dependence) {
+    if (dependence != ClockDependence.THROUGH_AGES) {
+      return dependence == ClockDependence.NONE;
+    }
+    if (mayReadAges == null) {
+      mayReadAges = ClockDependence.mayReadAges(scheduler.rules());
+    }
+    return !mayReadAges && detail != DecisionDetail.DERIVATIONS;
+  }
+
+  /** Scenarios have scores. They test the rules, so they rely on no assumption about them. */
+  private boolean mayCompareEnds() {
+    return !scheduler.hasOwnRules() && detail == DecisionDetail.ACTIONS;
+  }
+
   /** A signer without a record counts as having signed until the time of each decision. */
   private boolean mayHavePeriods(ClusterState state) {
-    return !scheduler.hasOwnRules()
-        && !settings.times.hasDateConditions()
+    return !settings.times.hasDateConditions()
         && !settings.times.readsBlockTime()
         && settings.signers.stream()
             .map(SignerConfig::resource)
@@ -164,12 +197,15 @@ public final class IdlePeriodScheduler {
         ClusterState firstState,
         Instant start,
         Instant end,
-        ExecutableDecision first) {
+        ExecutableDecision first,
+        boolean isTimeless) {
       this.key = key;
       this.firstState = firstState;
       this.start = start;
       this.end = end;
       this.first = first;
+      isCompared = isTimeless;
+      endsAlike = isTimeless;
     }
 
     boolean contains(StateWithoutBlocks other, Instant time) {
@@ -180,7 +216,7 @@ public final class IdlePeriodScheduler {
       return now.equals(start) || endsAlike()
           ? first.withDecision(
               scheduler.addReports(withBlocksOf(state, first.decision()), state, now))
-          : scheduler.decideWithAgentCalls(state, now);
+          : scheduler.decideWithAgentCalls(state, now, detail);
     }
 
     private boolean endsAlike() {

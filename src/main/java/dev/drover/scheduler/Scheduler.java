@@ -101,7 +101,7 @@ public final class Scheduler {
     return MissingDigests.add(state, now, defaults);
   }
 
-  private FinishedDecision decide(ClusterState state, Instant now, DecisionDetail detail) {
+  FinishedDecision decide(ClusterState state, Instant now, DecisionDetail detail) {
     FinishedDecision finished = runStages(state, now, detail, this::notifyObserver);
     Decision decision = finished.decision();
     if (detail == DecisionDetail.DERIVATIONS) {
@@ -190,6 +190,7 @@ public final class Scheduler {
     Prerequisites known = Prerequisites.UNKNOWN;
     DeferredDisplacements deferred = DeferredDisplacements.NONE;
     boolean mayDefer = true;
+    ClockDependence clockDependence = ClockDependence.NONE;
     while (true) {
       try (RuleSession session = rules.openSession()) {
         DecisionStages stages =
@@ -202,6 +203,7 @@ public final class Scheduler {
                 hasOwnRules());
         try {
           Conclusions conclusions = stages.run(known, deferred);
+          clockDependence = clockDependence.plus(stages.findClockDependence());
           Optional<Prerequisites> overlooked =
               known == Prerequisites.UNKNOWN
                   ? stages.findOverlooked(conclusions)
@@ -215,7 +217,7 @@ public final class Scheduler {
             deferred = DeferredDisplacements.NONE;
           } else {
             reader.accept(stages);
-            return stages.finish(conclusions);
+            return stages.finish(conclusions, clockDependence);
           }
         } catch (RuntimeException error) {
           throw withRuleAtFault(error, session);

@@ -92,7 +92,11 @@ public final class Availability {
     for (StateChange change : step.stateChanges()) {
       observeEvents(step, events, change.time(), running);
       running = change.runningServices();
-      observe(step, change.time(), running);
+      if (change.concerns(primitive)
+          || neededInstances.stream().anyMatch(change::concerns)
+          || conditions.changeWithTime()) {
+        observe(step, change.time(), running);
+      }
     }
     observeEvents(step, events, step.endTime(), running);
     now = step.endTime();

@@ -1,5 +1,7 @@
 package dev.drover.simulator;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Score;
 import dev.drover.model.config.CheckConfig;
@@ -19,11 +21,12 @@ public final class NeededInstances {
 
   /** Returns the primitives of the unpromotable clones with which a primitive must run. */
   public static List<String> of(String primitive, Configuration configuration) {
+    Set<String> parts = findServiceParts(primitive, configuration);
     return configuration.colocations().stream()
-        .filter(colocation -> ties(colocation, primitive, configuration))
+        .filter(colocation -> ties(colocation, parts))
         .flatMap(colocation ->
             configuration.resources().stream()
-                .filter(clone -> isPlainClone(clone) && contains(clone, colocation.primary())))
+                .filter(clone -> contains(clone, colocation.primary()) && isPlainClone(clone)))
         .flatMap(ResourceConfig::selfAndDescendants)
         .filter(part -> part.agent() != null && !CheckConfig.NODE_AGENT.equals(part.agent()))
         .map(ResourceConfig::id)
@@ -31,14 +34,19 @@ public final class NeededInstances {
         .toList();
   }
 
-  private static boolean ties(
-      ColocationConstraint colocation, String primitive, Configuration configuration) {
-    return colocation.score().equals(Score.INFINITY)
-        && colocation.nodeAttribute() == null
-        && configuration.resources().stream()
-            .filter(service -> service.kind() != ResourceKind.CLONE)
-            .anyMatch(service ->
-                contains(service, primitive) && contains(service, colocation.dependent()));
+  /** Returns the names in the service around a primitive; none if that is a clone. */
+  private static Set<String> findServiceParts(String primitive, Configuration configuration) {
+    return configuration.resources().stream()
+        .filter(service -> service.kind() != ResourceKind.CLONE && contains(service, primitive))
+        .flatMap(ResourceConfig::selfAndDescendants)
+        .map(ResourceConfig::id)
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean ties(ColocationConstraint colocation, Set<String> parts) {
+    return parts.contains(colocation.dependent())
+        && colocation.score().equals(Score.INFINITY)
+        && colocation.nodeAttribute() == null;
   }
 
   private static boolean isPlainClone(ResourceConfig resource) {
@@ -47,6 +55,6 @@ public final class NeededInstances {
   }
 
   private static boolean contains(ResourceConfig resource, @Nullable String name) {
-    return resource.selfAndDescendants().anyMatch(part -> part.id().equals(name));
+    return resource.findPart(name) != null;
   }
 }

@@ -43,9 +43,12 @@ final class SafetyChecks {
     List<Violation> violations = new ArrayList<>();
     Map<String, Map<String, Role>> servicesBefore = step.servicesBefore();
     Map<String, Long> promotionLimits = promotionLimits(step);
+    boolean mayRunTwice = SafeToRunTwice.permitsTakeover(step.configuration());
     for (StateChange stateChange : step.stateChanges()) {
       if (stateChange.byCluster()) {
-        findActiveTwice(step, servicesBefore, stateChange, violations);
+        if (!mayRunTwice) {
+          findActiveTwice(step, servicesBefore, stateChange, violations);
+        }
         findPromotedTooOften(promotionLimits, servicesBefore, stateChange, violations);
       }
       servicesBefore = stateChange.runningServices();
@@ -83,6 +86,9 @@ final class SafetyChecks {
       List<Violation> violations) {
     for (Map.Entry<String, Long> limit : limits.entrySet()) {
       String service = limit.getKey();
+      if (!stateChange.concerns(service)) {
+        continue;
+      }
       List<String> promoted = promotedOn(stateChange.runningServices(), service);
       if (promoted.size()
           > Math.max(limit.getValue(), promotedOn(servicesBefore, service).size())) {
@@ -112,12 +118,11 @@ final class SafetyChecks {
       Map<String, Map<String, Role>> servicesBefore,
       StateChange stateChange,
       List<Violation> violations) {
-    if (SafeToRunTwice.permitsTakeover(step.configuration())) {
-      return;
-    }
     Map<String, Map<String, Role>> running = stateChange.runningServices();
     Set<String> services = new LinkedHashSet<>();
-    running.values().forEach(onMachine -> services.addAll(onMachine.keySet()));
+    for (Map<String, Role> onMachine : running.values()) {
+      onMachine.keySet().stream().filter(stateChange::concerns).forEach(services::add);
+    }
     for (String service : services) {
       Map<String, Role> roles = SimulatedMachines.rolesByMachine(running, service);
       if (roles.size() > 1

@@ -42,6 +42,7 @@ public final class ServingConditions {
   private List<String> withoutNetwork = List.of();
   private final Set<String> withoutClients = new HashSet<>();
   private boolean isChainHalted;
+  private boolean hasRisingValue;
 
   /** Returns the conditions at the end of a simulation. */
   public static ServingConditions after(List<StepReport> steps) {
@@ -55,6 +56,7 @@ public final class ServingConditions {
     ScenarioEvent event = applied.event();
     if (event instanceof CheckReturns result) {
       answers.add(new Answer(result, applied.time()));
+      hasRisingValue |= result.risePerMinute() != 0;
     } else if (event instanceof ChainEvent.NodeLags lag) {
       lags.put(lag.node(), lag);
     } else if (event instanceof ChainEvent.Halts || event instanceof ChainEvent.Resumes) {
@@ -70,6 +72,11 @@ public final class ServingConditions {
       return false;
     }
     return true;
+  }
+
+  /** Whether a value rises, so that a check can begin to fail without an event. */
+  boolean changeWithTime() {
+    return hasRisingValue;
   }
 
   /** Whether clients reach a node. A node that has only lost other nodes still has its network. */

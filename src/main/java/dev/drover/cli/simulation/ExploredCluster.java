@@ -199,13 +199,14 @@ record ExploredCluster(
   }
 
   private static TransitionPlanner planner(Scheduler scheduler) {
-    if (scheduler.hasOwnRules()) {
-      return (state, now) ->
-          DecisionTimeLimit.decideOffline(() -> scheduler.decideWithAgentCalls(state, now));
-    }
     ThreadLocal<IdlePeriodScheduler> schedulers =
         ThreadLocal.withInitial(() -> new IdlePeriodScheduler(scheduler));
-    return (state, now) -> schedulers.get().decideWithAgentCalls(state, now);
+    return (state, now) -> {
+      IdlePeriodScheduler periods = schedulers.get();
+      return scheduler.hasOwnRules()
+          ? DecisionTimeLimit.decideOffline(() -> periods.decideWithAgentCalls(state, now))
+          : periods.decideWithAgentCalls(state, now);
+    };
   }
 
   private static TransitionPlanner plannerOfCluster(

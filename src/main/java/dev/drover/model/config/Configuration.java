@@ -51,7 +51,7 @@ public record Configuration(
 
   /** Returns all resources with their descendants, parents first. */
   public Stream<ResourceConfig> allResources() {
-    return resources.stream().flatMap(ResourceConfig::selfAndDescendants);
+    return ResourceConfig.withDescendants(resources);
   }
 
   /** Returns the names of the resources that use each template, in configuration order. */
@@ -66,7 +66,7 @@ public record Configuration(
 
   /** Finds a resource, which may be a member of another one. */
   public Optional<ResourceConfig> findResource(String id) {
-    return allResources().filter(resource -> resource.id().equals(id)).findFirst();
+    return Optional.ofNullable(ResourceConfig.findAmong(resources, id));
   }
 
   public Optional<NodeConfig> findNode(String name) {

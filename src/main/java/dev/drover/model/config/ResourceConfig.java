@@ -1,5 +1,6 @@
 package dev.drover.model.config;
 
+import java.util.ArrayList;
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
@@ -82,8 +83,36 @@ public record ResourceConfig(
 
   /** Returns this resource and all of its descendants, parents first. */
   public Stream<ResourceConfig> selfAndDescendants() {
-    return Stream.concat(
-        Stream.of(this), members.stream().flatMap(ResourceConfig::selfAndDescendants));
+    return withDescendants(List.of(this));
+  }
+
+  /** Returns this resource or its descendant with a name; null if there is none. */
+  public @Nullable ResourceConfig findPart(@Nullable String name) {
+    return id.equals(name) ? this : findAmong(members, name);
+  }
+
+  static @Nullable ResourceConfig findAmong(List<ResourceConfig> resources, @Nullable String name) {
+    for (ResourceConfig resource : resources) {
+      ResourceConfig found = resource.findPart(name);
+      if (found != null) {
+        return found;
+      }
+    }
+    return null;
+  }
+
+  /** Returns resources with their descendants, parents first. Nested streams are much slower. */
+  static Stream<ResourceConfig> withDescendants(List<ResourceConfig> resources) {
+    List<ResourceConfig> all = new ArrayList<>();
+    addWithDescendants(resources, all);
+    return all.stream();
+  }
+
+  private static void addWithDescendants(List<ResourceConfig> resources, List<ResourceConfig> all) {
+    for (ResourceConfig resource : resources) {
+      all.add(resource);
+      addWithDescendants(resource.members, all);
+    }
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import java.util.Collections;
 import dev.drover.model.Role;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,7 +29,9 @@ public final class SimulatedMachines {
     private boolean hasPower;
     private boolean isAnswering;
     private int daemonStarts;
-    private final Map<String, Role> services = new LinkedHashMap<>();
+
+    /** Each change replaces this map, so that records of earlier states can share it. */
+    private Map<String, Role> services = Collections.emptyMap();
 
     Machine(String name, boolean isMember) {
       this.name = name;
@@ -68,6 +71,12 @@ public final class SimulatedMachines {
       return !services.isEmpty();
     }
 
+    private void setRole(String service, Role role) {
+      Map<String, Role> changed = new LinkedHashMap<>(services);
+      changed.compute(service, (name, old) -> role.isActive() ? role : null);
+      services = Collections.unmodifiableMap(changed);
+    }
+
     /** Returns the role of a service on this machine; stopped if it does not run here. */
     public Role role(String service) {
       return services.getOrDefault(service, Role.STOPPED);
@@ -79,13 +88,20 @@ public final class SimulatedMachines {
    *
    * @param cause what changed them, as a sentence without a full stop
    * @param byCluster whether an action of the cluster changed them
+   * @param service the only service that has changed; null if a whole machine has
    * @param runningServices the role of each service on each machine after the change
    */
   public record StateChange(
       Instant time,
       String cause,
       boolean byCluster,
-      Map<String, Map<String, Role>> runningServices) {}
+      @Nullable String service,
+      Map<String, Map<String, Role>> runningServices) {
+    /** Whether the change may concern a service, or one of its instances. */
+    public boolean concerns(String name) {
+      return service == null || ServiceNames.isInstanceOf(service, name);
+    }
+  }
 
   private final Map<String, Machine> machines = new LinkedHashMap<>();
   private final Map<String, Integer> networkPartitions = new LinkedHashMap<>();
@@ -245,13 +261,13 @@ public final class SimulatedMachines {
     Machine machine = machine(name);
     machine.hasPower = false;
     machine.isAnswering = false;
-    machine.services.clear();
+    machine.services = Collections.emptyMap();
     recordChange(cause, byCluster);
   }
 
   /** Stops all services of a machine, for example because its container stopped. */
   void stopAllServices(String name, String cause) {
-    machine(name).services.clear();
+    machine(name).services = Collections.emptyMap();
     recordChange(cause, true);
   }
 
@@ -259,7 +275,7 @@ public final class SimulatedMachines {
   public void boot(String name, String cause) {
     Machine machine = machine(name);
     machine.turnOn();
-    machine.services.clear();
+    machine.services = Collections.emptyMap();
     recordChange(cause, false);
   }
 
@@ -284,12 +300,8 @@ public final class SimulatedMachines {
     if (!machine.hasPower || machine.role(service) == role) {
       return;
     }
-    if (role.isActive()) {
-      machine.services.put(service, role);
-    } else {
-      machine.services.remove(service);
-    }
-    recordChange(cause, byCluster);
+    machine.setRole(service, role);
+    recordChange(cause, byCluster, service);
   }
 
   /** Runs a connection on one machine, or on none, because its node accepts only one. */
@@ -306,14 +318,18 @@ public final class SimulatedMachines {
   void migrateService(String service, String from, String to, String cause) {
     Role role = machine(from).role(service);
     if (role.isActive() && machine(to).hasPower) {
-      machine(from).services.remove(service);
-      machine(to).services.put(service, role);
-      recordChange(cause, true);
+      machine(from).setRole(service, Role.STOPPED);
+      machine(to).setRole(service, role);
+      recordChange(cause, true, service);
     }
   }
 
   private void recordChange(String cause, boolean byCluster) {
-    stateChanges.add(new StateChange(clock, cause, byCluster, runningServices()));
+    recordChange(cause, byCluster, null);
+  }
+
+  private void recordChange(String cause, boolean byCluster, @Nullable String service) {
+    stateChanges.add(new StateChange(clock, cause, byCluster, service, runningServices()));
   }
 
   /** Returns the role of each service on each machine. */
@@ -321,7 +337,7 @@ public final class SimulatedMachines {
     Map<String, Map<String, Role>> running = new LinkedHashMap<>();
     machines.values().stream()
         .filter(machine -> !machine.isWitness)
-        .forEach(machine -> running.put(machine.name, new LinkedHashMap<>(machine.services)));
+        .forEach(machine -> running.put(machine.name, machine.services));
     return running;
   }
 

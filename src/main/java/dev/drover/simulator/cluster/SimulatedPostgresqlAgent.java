@@ -47,10 +47,13 @@ public final class SimulatedPostgresqlAgent {
   /** The standbys that are marked only because their primary was unmanaged, with that primary. */
   private final Map<Standby, String> unattended = new LinkedHashMap<>();
 
+  private Configuration searched = Configuration.EMPTY;
+  private List<String> primitives = List.of();
+
   /** A standby that runs and is marked at first has some other fault, so it keeps its mark. */
   SimulatedPostgresqlAgent(SimulatedWorld world) {
     this.world = world;
-    for (String primitive : findPrimitives(world.configuration())) {
+    for (String primitive : primitives()) {
       replications.compute(primitive, (name, none) -> findReplication(name));
     }
   }
@@ -87,6 +90,16 @@ public final class SimulatedPostgresqlAgent {
     return sentences;
   }
 
+  /** Returns the primitives that replicate synchronously. Each event asks for them. */
+  @SuppressWarnings("ReferenceEquality") // comparing the contents would cost more than the search
+  private List<String> primitives() {
+    if (world.configuration() != searched) {
+      searched = world.configuration();
+      primitives = findPrimitives(searched);
+    }
+    return primitives;
+  }
+
   private static List<String> findPrimitives(Configuration configuration) {
     return configuration
         .allResources()
@@ -102,7 +115,7 @@ public final class SimulatedPostgresqlAgent {
 
   /** Whether the primary of a service marks other nodes. */
   boolean writesMarks(String primitive) {
-    return findPrimitives(world.configuration()).contains(primitive);
+    return primitives().contains(primitive);
   }
 
   /** Marks all other nodes, as a promotion does first. Returns the nodes that had no mark. */
@@ -115,7 +128,7 @@ public final class SimulatedPostgresqlAgent {
 
   /** Does what the monitors of the primaries do. */
   void update() {
-    for (String primitive : findPrimitives(world.configuration())) {
+    for (String primitive : primitives()) {
       Replication before = replications.get(primitive);
       Replication now = replications.compute(primitive, (name, former) -> findReplication(name));
       for (NodeConfig node : world.configuration().nodes()) {

@@ -1,11 +1,13 @@
 package dev.drover.simulator.cluster;
 
+import java.util.TreeSet;
+import java.util.SortedSet;
+import java.util.List;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Set;
 
 /** Holds the tasks of a simulation by virtual time, and those of equal time in order of arrival. */
@@ -13,9 +15,12 @@ public final class SimulatedTimer {
   /** A task that has not run yet. */
   public record Task(Instant time, long number, Runnable action) {}
 
+  /** Fewer simultaneous tasks run one by one, which shows the decision that each of them causes. */
+  private static final int MIN_BURST = 16;
+
   private final SimulatedMachines machines;
-  private final PriorityQueue<Task> tasks =
-      new PriorityQueue<>(Comparator.comparing(Task::time).thenComparingLong(Task::number));
+  private final SortedSet<Task> tasks =
+      new TreeSet<>(Comparator.comparing(Task::time).thenComparingLong(Task::number));
   private final Set<Task> awaited = new HashSet<>();
   private long lastNumber;
 
@@ -56,14 +61,35 @@ public final class SimulatedTimer {
 
   /** Returns the time of the next task; empty if there is none. */
   public Optional<Instant> nextTime() {
-    return Optional.ofNullable(tasks.peek()).map(task -> task.time);
+    return tasks.isEmpty() ? Optional.empty() : Optional.of(tasks.first().time);
   }
 
-  /** Advances the clock to the next task, and returns the task for the caller to run. */
+  /**
+   * Advances the clock to the next task, and returns it for the caller to run. If it is part of a
+   * burst, the result runs all of that: a live leader, too, decides once about all waiting events.
+   */
   public Runnable advance() {
-    Task task = tasks.remove();
-    awaited.remove(task);
+    Task first = takeNext();
+    List<Task> simultaneous = tasks.headSet(new Task(first.time, Long.MAX_VALUE, first.action)).stream().toList();
+    if (simultaneous.size() + 1 < MIN_BURST) {
+      return first.action;
+    }
+    return () -> {
+      first.action.run();
+      for (Task task : simultaneous) {
+        // An earlier task may have cancelled it.
+        if (tasks.contains(task)) {
+          cancel(task);
+          task.action.run();
+        }
+      }
+    };
+  }
+
+  private Task takeNext() {
+    Task task = tasks.first();
+    cancel(task);
     machines.setClock(task.time.isAfter(machines.clock()) ? task.time : machines.clock());
-    return task.action;
+    return task;
   }
 }

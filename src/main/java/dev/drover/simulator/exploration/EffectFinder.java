@@ -1,5 +1,6 @@
 package dev.drover.simulator.exploration;
 
+import java.util.HashMap;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.model.Role;
 import dev.drover.model.config.CheckConfig;
@@ -52,6 +53,7 @@ public final class EffectFinder {
   private final List<StepReport> allSteps;
 
   private final ServingConditions conditions;
+  private final Map<String, Availability> availabilities = new HashMap<>();
 
   /** The services in the end, on the machines that clients reach. */
   private final Map<String, Map<String, Role>> after;
@@ -83,6 +85,10 @@ public final class EffectFinder {
     Map<String, Map<String, Role>> reachable = new LinkedHashMap<>(running);
     reachable.keySet().removeIf(node -> !conditions.hasNetwork(node));
     return reachable;
+  }
+
+  private Availability availabilityOf(String primitive) {
+    return availabilities.computeIfAbsent(primitive, name -> new Availability(name, allSteps));
   }
 
   ResourceConfig service() {
@@ -194,7 +200,7 @@ public final class EffectFinder {
   private boolean endsWithoutInstance() {
     return !neededInstances().isEmpty()
         && primitives.stream()
-            .map(each -> new Availability(each, allSteps).state())
+            .map(each -> availabilityOf(each).state())
             .anyMatch(Availability.State.WITHOUT_INSTANCE::equals);
   }
 
@@ -208,7 +214,7 @@ public final class EffectFinder {
 
   private Optional<String> findHalfStopped() {
     return primitives.stream()
-        .filter(each -> new Availability(each, allSteps).state() == Availability.State.HALF_STOPPED)
+        .filter(each -> availabilityOf(each).state() == Availability.State.HALF_STOPPED)
         .findFirst();
   }
 
@@ -368,7 +374,7 @@ public final class EffectFinder {
     Instant fault = steps.get(0).startTime();
     return OutagePeriod.union(
         primitives.stream()
-            .flatMap(primitive -> new Availability(primitive, allSteps).endedOutages().stream())
+            .flatMap(primitive -> availabilityOf(primitive).endedOutages().stream())
             .filter(period -> !period.start().isBefore(fault) && period.end().isAfter(fault))
             .toList());
   }

@@ -20,7 +20,7 @@ public record ChainHistory(
   public static ChainHistory startingWith(SimulatedChains chains, SimulatedMachines machines) {
     StateChange first =
         new StateChange(
-            machines.clock(), "the simulation starts", false, machines.runningServices());
+            machines.clock(), "the simulation starts", false, null, machines.runningServices());
     return new ChainHistory(chains, List.of(first), List.of());
   }
 
