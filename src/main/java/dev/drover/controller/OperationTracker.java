@@ -182,13 +182,16 @@ final class OperationTracker {
 
   /** Whether a running operation may start or promote a service on a node, or move it there. */
   boolean isActivating(Instance instance) {
-    return pending.values().stream()
-        .filter(entry -> !entry.isSuperseded)
-        .flatMap(entry -> Stream.ofNullable(entry.assignment))
-        .map(OperationAssignment::operation)
-        .anyMatch(operation ->
-            operation.entry().resource().equals(instance.resource())
-                && instance.node().equals(ClaimRecorder.activatedNode(operation)));
+    for (PendingOperation entry : pending.values()) {
+      OperationAssignment assignment = entry.assignment;
+      if (assignment != null
+          && !entry.isSuperseded
+          && assignment.operation().entry().resource().equals(instance.resource())
+          && instance.node().equals(ClaimRecorder.activatedNode(assignment.operation()))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether any operation of a node is running. */

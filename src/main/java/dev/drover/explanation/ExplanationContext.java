@@ -96,6 +96,10 @@ final class ExplanationContext implements ExplainedDecision {
 
   private final Map<String, NodeAssessment> nodesById = new HashMap<>();
   private final Map<String, ResourceAssessment> resourcesById = new HashMap<>();
+
+  /** Each resource by its id, and the instances of a clone also by their common name. */
+  private final Map<String, List<ResourceAssessment>> resourcesByName = new HashMap<>();
+
   private final Map<String, String> parents = new HashMap<>();
   private final Map<String, String> bundlesByNode = new HashMap<>();
   private final Map<String, List<SettingSet>> utilization = new HashMap<>();
@@ -145,6 +149,9 @@ final class ExplanationContext implements ExplainedDecision {
       }
       for (ResourceAssessment resource : root.selfAndDescendants().toList()) {
         resourcesById.put(resource.id(), resource);
+        Stream.of(resource.id(), resource.baseName())
+            .distinct()
+            .forEach(name -> resourcesByName.computeIfAbsent(name, first -> new ArrayList<>()).add(resource));
         resource.members().forEach(member -> parents.put(member.id(), resource.id()));
       }
     }
@@ -418,7 +425,10 @@ final class ExplanationContext implements ExplainedDecision {
 
   /** Returns all primitives that a name in a constraint or command refers to. */
   List<ResourceAssessment> primitivesNamed(String name) {
-    return decision.assessment().primitivesNamed(name);
+    return resourcesByName.getOrDefault(name, List.of()).stream()
+        .flatMap(ResourceAssessment::primitives)
+        .distinct()
+        .toList();
   }
 
   /** Returns the name of the node on which a primitive is placed; empty if it is to be stopped. */

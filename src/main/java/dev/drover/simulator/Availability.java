@@ -84,7 +84,7 @@ public final class Availability {
   }
 
   private void observeStep(StepReport step) {
-    actions.addAll(step.performedActions());
+    step.rounds().forEach(round -> actions.addAll(round.performedActions()));
     neededInstances = NeededInstances.of(primitive, step.configuration());
     Deque<AppliedEvent> events = new ArrayDeque<>(step.appliedEvents());
     Map<String, Map<String, Role>> running = step.servicesBefore();

@@ -25,71 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A node's reported state while it is being changed; part of a {@link StatusDraft}. */
 public final class NodeDraft implements NodeFlags {
-  /** A history that is copied on first use, because most changes concern only one resource. */
-  private static final class History {
-    final @Nullable AgentId agent;
-    private final ResourceHistory original;
-    private @Nullable Map<String, String> attributesCopy;
-    private @Nullable Map<String, OperationRecord> operationsById;
-
-    History(ResourceHistory original) {
-      this.agent = original.agent();
-      this.original = original;
-    }
-
-    Map<String, String> attributes() {
-      if (attributesCopy == null) {
-        attributesCopy = copy(original.attributes());
-      }
-      return attributesCopy;
-    }
-
-    Map<String, OperationRecord> operations() {
-      if (operationsById == null) {
-        operationsById = new LinkedHashMap<>();
-        for (OperationRecord operation : original.operations()) {
-          operationsById.put(operation.id(), operation);
-        }
-      }
-      return operationsById;
-    }
-
-    ResourceHistory toState() {
-      if (attributesCopy == null && operationsById == null && !hasRepeatedId()) {
-        return original;
-      }
-      return new ResourceHistory(
-          original.resource(), agent, copy(attributes()), List.copyOf(operations().values()));
-    }
-
-    /** A CIB may repeat the id of an operation. A draft keeps only the last of these. */
-    private boolean hasRepeatedId() {
-      List<OperationRecord> all = original.operations();
-      for (int later = 1; later < all.size(); later++) {
-        for (int earlier = 0; earlier < later; earlier++) {
-          if (all.get(earlier).id().equals(all.get(later).id())) {
-            return true;
-          }
-        }
-      }
-      return false;
-    }
-
-    void endRecurring(Predicate<OperationRecord> which) {
-      Predicate<OperationRecord> hasEnded = which.and(operation -> operation.intervalMs() > 0);
-      operations().values().removeIf(hasEnded.and(operation -> !operation.recordsLastFailure()));
-      operations()
-          .replaceAll(
-              (id, operation) -> hasEnded.test(operation) ? markCancelled(operation) : operation);
-    }
-
-    private static OperationRecord markCancelled(OperationRecord failure) {
-      Map<String, String> marked = copy(failure.attributes());
-      marked.put(OperationRecord.CANCELLED, "1");
-      return failure.withAttributes(marked);
-    }
-  }
-
   /** The node with its current membership; its other parts are outdated. */
   private NodeState node;
 
@@ -99,7 +34,7 @@ public final class NodeDraft implements NodeFlags {
   private final Map<String, String> attributes;
   private final Map<String, String> privateAttributes;
   private final Map<String, String> utilization;
-  private final Map<String, History> histories = new LinkedHashMap<>();
+  private final HistoryDrafts histories;
 
   public NodeDraft(NodeState state) {
     node = state;
@@ -108,13 +43,10 @@ public final class NodeDraft implements NodeFlags {
     attributes = new LinkedHashMap<>(state.attributes());
     privateAttributes = new LinkedHashMap<>(state.privateAttributes());
     utilization = state.utilization();
-    for (ResourceHistory history : state.history()) {
-      histories.put(history.resource(), new History(history));
-    }
+    histories = new HistoryDrafts(state.history());
   }
 
   NodeState toState() {
-    List<ResourceHistory> history = histories.values().stream().map(History::toState).toList();
     return new NodeState(
         node.id(),
         node.name(),
@@ -126,7 +58,7 @@ public final class NodeDraft implements NodeFlags {
         copy(flags),
         copy(attributes),
         utilization,
-        List.copyOf(history),
+        histories.toState(),
         copy(privateAttributes));
   }
 
@@ -239,32 +171,35 @@ public final class NodeDraft implements NodeFlags {
 
   /** Returns the names under which the node's history records resources. */
   public Set<String> historyNames() {
-    return histories.keySet();
+    return histories.all().keySet();
+  }
+
+  public boolean hasHistory(String resource) {
+    return histories.find(resource) != null;
   }
 
   /** Returns the recorded operations of a resource, by its name in the node's history. */
   public List<OperationRecord> operations(String resource) {
-    History history = histories.get(resource);
+    HistoryDraft history = histories.find(resource);
     return history == null ? List.of() : List.copyOf(history.operations().values());
   }
 
   /** Returns the agent recorded in a resource's history; null if there is none. */
   public @Nullable AgentId agent(String resource) {
-    History history = histories.get(resource);
+    HistoryDraft history = histories.find(resource);
     return history == null ? null : history.agent;
   }
 
   /** Records an operation; it replaces the one with the same id. */
   public void recordOperation(String resource, @Nullable AgentId agent, OperationRecord operation) {
     histories
-        .computeIfAbsent(
-            resource, r -> new History(new ResourceHistory(resource, agent, Map.of(), List.of())))
+        .findOrAdd(resource, agent)
         .operations()
         .put(operation.id(), operation);
   }
 
   public void removeOperations(String resource, Predicate<OperationRecord> which) {
-    History history = histories.get(resource);
+    HistoryDraft history = histories.find(resource);
     if (history != null) {
       history.operations().values().removeIf(which);
     }
@@ -275,7 +210,7 @@ public final class NodeDraft implements NodeFlags {
    * no longer shows that the operation runs.
    */
   public void recordCancellation(String resource, long intervalMs) {
-    History history = histories.get(resource);
+    HistoryDraft history = histories.find(resource);
     if (history != null) {
       history.endRecurring(operation -> operation.intervalMs() == intervalMs);
     }
@@ -283,7 +218,7 @@ public final class NodeDraft implements NodeFlags {
 
   /** Removes a history. If its service may be active, a probe must replace it. */
   public void removeHistory(String resource) {
-    History history = histories.remove(resource);
+    HistoryDraft history = histories.all().remove(resource);
     if (findClaim(resource) != null
         || (history != null && history.attributes().containsKey(ResourceHistory.PROBE_AGAIN))) {
       requestProbes();
@@ -296,7 +231,7 @@ public final class NodeDraft implements NodeFlags {
    * @param since when the node shut down, in seconds since 1970
    */
   public void setShutdownLock(String resource, String since) {
-    History history = histories.get(resource);
+    HistoryDraft history = histories.find(resource);
     if (history != null) {
       history.attributes().put(ResourceHistory.SHUTDOWN_LOCK, since);
     }
@@ -304,7 +239,7 @@ public final class NodeDraft implements NodeFlags {
 
   /** Ends the reservation of a resource for the node. */
   public void clearShutdownLock(String resource) {
-    History history = histories.get(resource);
+    HistoryDraft history = histories.find(resource);
     if (history != null) {
       history.attributes().remove(ResourceHistory.SHUTDOWN_LOCK);
     }
@@ -312,13 +247,13 @@ public final class NodeDraft implements NodeFlags {
 
   /** Returns the node from which a live migration may have moved a resource here, or null. */
   public @Nullable String migrationSource(String resource) {
-    History history = histories.get(resource);
+    HistoryDraft history = histories.find(resource);
     return history == null ? null : history.attributes().get(ResourceHistory.MIGRATION_SOURCE);
   }
 
   /** Sets the {@link #migrationSource} of a resource that has a history; null removes it. */
   public void setMigrationSource(String resource, @Nullable String source) {
-    History history = histories.get(resource);
+    HistoryDraft history = histories.find(resource);
     if (history != null) {
       history.attributes().compute(ResourceHistory.MIGRATION_SOURCE, (name, old) -> source);
     }
@@ -326,7 +261,7 @@ public final class NodeDraft implements NodeFlags {
 
   /** Sets an attribute of a resource that has a history; an empty value removes it. */
   public void setHistoryAttribute(String resource, String name, String value) {
-    History history = histories.get(resource);
+    HistoryDraft history = histories.find(resource);
     if (history != null) {
       history.attributes().compute(name, (key, old) -> value.isEmpty() ? null : value);
     }
@@ -334,7 +269,7 @@ public final class NodeDraft implements NodeFlags {
 
   /** Returns the settings that a resource's history has kept from an earlier configuration. */
   public FormerSettings formerSettings(String resource) {
-    History history = histories.get(resource);
+    HistoryDraft history = histories.find(resource);
     return history == null ? FormerSettings.UNKNOWN : FormerSettings.in(history.attributes());
   }
 
@@ -347,7 +282,7 @@ public final class NodeDraft implements NodeFlags {
 
   /** Marks a resource to be probed again. */
   public void requestProbe(String resource) {
-    History history = histories.get(resource);
+    HistoryDraft history = histories.find(resource);
     if (history != null) {
       history.attributes().put(ResourceHistory.PROBE_AGAIN, "1");
     }
@@ -362,7 +297,7 @@ public final class NodeDraft implements NodeFlags {
 
   /** Removes the mark to probe a resource again; returns false if there was none. */
   public boolean clearProbeRequest(String resource) {
-    History history = histories.get(resource);
+    HistoryDraft history = histories.find(resource);
     return history != null && history.attributes().remove(ResourceHistory.PROBE_AGAIN) != null;
   }
 
@@ -377,11 +312,11 @@ public final class NodeDraft implements NodeFlags {
    */
   public void clearExceptFailedInMaintenanceAnd(Predicate<String> isKept) {
     Map<String, String> failCounts = FailCount.attributesOf(this::isUnmanaged, attributes);
-    List<String> failed = histories.keySet().stream().filter(this::isFailedInMaintenance).toList();
+    List<String> failed = histories.all().keySet().stream().filter(this::isFailedInMaintenance).toList();
     clearExceptLockedAnd(isKept.or(failed::contains));
     attributes.putAll(failCounts);
     for (String resource : failed) {
-      Objects.requireNonNull(histories.get(resource)).endRecurring(operation -> true);
+      Objects.requireNonNull(histories.find(resource)).endRecurring(operation -> true);
       requestProbe(resource);
     }
   }
@@ -394,7 +329,7 @@ public final class NodeDraft implements NodeFlags {
 
   /** Does the same as {@link #clearExceptLocked}, but keeps further histories. */
   public void clearExceptLockedAnd(Predicate<String> isKept) {
-    histories
+    histories.all()
         .entrySet()
         .removeIf(each -> !isLocked(each.getValue()) && !isKept.test(each.getKey()));
     if (!claims(any -> true).isEmpty()) {
@@ -414,21 +349,21 @@ public final class NodeDraft implements NodeFlags {
    */
   public void daemonRestarted(Set<String> resumed) {
     // The history is all that shows an arrival if the node is never probed.
-    histories.values().stream()
+    histories.all().values().stream()
         .filter(history -> history.attributes().containsKey(ResourceHistory.MIGRATION_SOURCE))
         .forEach(history ->
             history
                 .operations()
                 .values()
                 .removeIf(operation -> operation.runningTask() == Task.MIGRATE_FROM));
-    histories
+    histories.all()
         .entrySet()
         .removeIf(each ->
             !isLocked(each.getValue())
                 && !resumed.contains(each.getKey())
                 && each.getValue().operations().values().stream()
                     .anyMatch(operation -> operation.runningTask() != null));
-    for (History history : histories.values()) {
+    for (HistoryDraft history : histories.all().values()) {
       history.endRecurring(operation -> true);
       history.attributes().put(ResourceHistory.PROBE_AGAIN, "1");
     }
@@ -452,7 +387,7 @@ public final class NodeDraft implements NodeFlags {
       clearExceptFailedInMaintenanceAnd(name -> false);
       return;
     }
-    histories
+    histories.all()
         .entrySet()
         .removeIf(each ->
             !running.contains(each.getKey())
@@ -490,7 +425,7 @@ public final class NodeDraft implements NodeFlags {
         .isPresent();
   }
 
-  private static boolean isLocked(History history) {
+  private static boolean isLocked(HistoryDraft history) {
     return history.attributes().containsKey(ResourceHistory.SHUTDOWN_LOCK);
   }
 
@@ -498,7 +433,7 @@ public final class NodeDraft implements NodeFlags {
   public void clear() {
     releaseClaims();
     remove(NodeFlag.PROBES_REQUESTED);
-    histories.clear();
+    histories.all().clear();
     attributes.clear();
     privateAttributes.clear();
     remove(NodeFlag.LEFT_RUNNING);

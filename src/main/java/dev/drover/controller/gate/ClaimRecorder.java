@@ -113,7 +113,7 @@ public final class ClaimRecorder {
           .filter(other ->
               (!other.digest().isEmpty() && SafetyGate.isRenamed(other, claim, node))
                   || (!other.evidence().isObserved() && areNewResourcesProbed(node, limits)))
-          .filter(other -> !node.historyNames().contains(other.resource()))
+          .filter(other -> !node.hasHistory(other.resource()))
           .forEach(other -> node.releaseClaim(other.resource()));
     }
     if (task == Task.STOP && !limits.isConfigured(claim.primitive())) {

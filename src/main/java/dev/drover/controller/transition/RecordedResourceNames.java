@@ -103,15 +103,14 @@ public final class RecordedResourceNames {
   /** Returns the name of the history that records the resource on a node. */
   public String historyName(NodeDraft node, String resource) {
     String configured = agentName(resource);
-    Set<String> recordedNames = node.historyNames();
-    if (recordedNames.contains(configured)) {
+    if (node.hasHistory(configured)) {
       return configured;
     }
     ResourceAssessment assessment = assessments.get(resource);
     String historyName = assessment == null ? null : assessment.historyName();
     return Stream.of(historyName, resource)
         .filter(Objects::nonNull)
-        .filter(recordedNames::contains)
+        .filter(node::hasHistory)
         .findFirst()
         .orElse(configured);
   }

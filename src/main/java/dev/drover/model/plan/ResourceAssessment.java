@@ -1,5 +1,6 @@
 package dev.drover.model.plan;
 
+import java.util.ArrayList;
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
@@ -84,8 +85,15 @@ public record ResourceAssessment(
 
   /** Returns this resource and all of its descendants, parents first. */
   public Stream<ResourceAssessment> selfAndDescendants() {
-    return Stream.concat(
-        Stream.of(this), members.stream().flatMap(ResourceAssessment::selfAndDescendants));
+    // Nested streams are much slower.
+    List<ResourceAssessment> all = new ArrayList<>();
+    addWithDescendants(all);
+    return all.stream();
+  }
+
+  private void addWithDescendants(List<ResourceAssessment> all) {
+    all.add(this);
+    members.forEach(member -> member.addWithDescendants(all));
   }
 
   /** Returns all primitives among this resource and its descendants, in order. */

@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import org.jspecify.annotations.Nullable;
 import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.model.Role;
 import dev.drover.model.plan.Action;
@@ -73,9 +74,16 @@ public final class SimulatedAgents {
 
   private static boolean isPromotable(StartedAction started) {
     return started.decision().decision().decision().assessment().resources().stream()
-        .filter(ResourceAssessment::promotable)
-        .flatMap(ResourceAssessment::primitives)
-        .anyMatch(primitive -> primitive.id().equals(started.action().resource()));
+        .anyMatch(clone -> clone.promotable() && contains(clone, started.action().resource()));
+  }
+
+  private static boolean contains(ResourceAssessment resource, @Nullable String id) {
+    for (ResourceAssessment member : resource.members()) {
+      if (contains(member, id)) {
+        return true;
+      }
+    }
+    return resource.id().equals(id);
   }
 
   private static boolean isTimeout(OperationResult result) {
