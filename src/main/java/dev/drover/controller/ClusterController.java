@@ -947,6 +947,9 @@ public final class ClusterController implements ControlledCluster {
     if (activeTransition == null) {
       return true;
     }
+    if (activeTransition.state() == Transition.State.COMPLETE) {
+      return false; // the change leads to a new plan at once, whatever it means for this one
+    }
     memoryRecorder.adjustToClock(now);
     ExecutableDecision other =
         activeTransition.basis.planAgain(transitionPlanner, state().status().memory(), now);

@@ -11,6 +11,11 @@ import org.jspecify.annotations.Nullable;
 public interface TransitionPlanner {
   ExecutableDecision plan(ClusterState state, Instant now);
 
+  /** Returns a time until which the plan of a state certainly stays as it is now. */
+  default Instant keepsPlanUntil(ClusterState state, Instant now) {
+    return now;
+  }
+
   /**
    * Notes that the last decision of this planner is carried out, so that it can be recorded.
    *

@@ -42,7 +42,23 @@ public final class ScenarioDecisions {
   public static TransitionPlanner create(Scheduler scheduler, boolean withDerivations) {
     DecisionDetail detail = withDerivations ? DecisionDetail.DERIVATIONS : DecisionDetail.SCORES;
     IdlePeriodScheduler periods = new IdlePeriodScheduler(scheduler, detail);
-    return limitAndCache(scheduler, periods::decideWithAgentCalls)::apply;
+    return new Planner(
+        limitAndCache(scheduler, periods::decideWithAgentCalls), periods::keepsDecisionUntil);
+  }
+
+  private record Planner(
+      BiFunction<ClusterState, Instant, ExecutableDecision> decisions,
+      BiFunction<ClusterState, Instant, Instant> periodEnds)
+      implements TransitionPlanner {
+    @Override
+    public ExecutableDecision plan(ClusterState state, Instant now) {
+      return decisions.apply(state, now);
+    }
+
+    @Override
+    public Instant keepsPlanUntil(ClusterState state, Instant now) {
+      return periodEnds.apply(state, now);
+    }
   }
 
   /** Creates the decision function of a single transition, which calls no agents. */
@@ -58,7 +74,7 @@ public final class ScenarioDecisions {
   private static TransitionPlanner explainingOnDemand(Scheduler scheduler) {
     TransitionPlanner plain = create(scheduler, false);
     TransitionPlanner explaining = create(scheduler, true);
-    return (state, now) -> {
+    BiFunction<ClusterState, Instant, ExecutableDecision> decisions = (state, now) -> {
       ExecutableDecision executable = plain.plan(state, now);
       return executable.withDecision(
           executable
@@ -66,6 +82,7 @@ public final class ScenarioDecisions {
               .withDerivations(
                   new LazyDerivations(() -> explaining.plan(state, now).decision().derivations())));
     };
+    return new Planner(decisions, plain::keepsPlanUntil);
   }
 
   /**

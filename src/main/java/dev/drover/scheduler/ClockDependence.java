@@ -1,5 +1,6 @@
 package dev.drover.scheduler;
 
+import dev.drover.model.fact.StartNotBefore;
 import dev.drover.model.fact.CurrentTime;
 import dev.drover.model.fact.LastNodeAttribute;
 import dev.drover.model.fact.NodeMembership;
@@ -30,6 +31,7 @@ enum ClockDependence {
     if (session.mayDependOn(CurrentTime.class)
         || !session.facts(Signer.class).isEmpty()
         || hasJoiningMember(session, now)
+        || hasPendingStart(session, now)
         || !memory.skippedWaits().isEmpty()
         || !memory.at(now.toEpochMilli()).clockLag().equals(ClockLag.NONE)) {
       return POSSIBLE;
@@ -46,9 +48,19 @@ enum ClockDependence {
         .anyMatch(node -> node.memberSince() == now.getEpochSecond());
   }
 
+  /** Such a wait counts for the placement even if it withholds no start, and so has no recheck. */
+  private static boolean hasPendingStart(RuleSession session, Instant now) {
+    return session.facts(StartNotBefore.class).stream()
+        .anyMatch(wait -> wait.time() > now.getEpochSecond());
+  }
+
   /** Whether rules may read an age without a signer. The built-in ones do not. */
   static boolean mayReadAges(RuleEngine rules) {
-    return rules.ownFiles().stream().anyMatch(file -> AGE.matcher(file.text()).find());
+    return rules.ownFiles().stream().anyMatch(file -> mentionsAge(file.text()));
+  }
+
+  static boolean mentionsAge(String rules) {
+    return AGE.matcher(rules).find();
   }
 
   /** Returns the dependence of a decision that has needed two sessions. */

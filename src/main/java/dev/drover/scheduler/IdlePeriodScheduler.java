@@ -1,5 +1,9 @@
 package dev.drover.scheduler;
 
+import java.util.HashMap;
+import java.util.Map;
+import dev.drover.model.status.ClusterMemory.Location;
+import dev.drover.model.status.ClusterMemory;
 import org.jspecify.annotations.Nullable;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.TimeSettings;
@@ -81,12 +85,8 @@ public final class IdlePeriodScheduler {
     if (!mayHavePeriods(state)) {
       return scheduler.decideWithAgentCalls(state, now, detail);
     }
-    StateWithoutBlocks key =
-        mayCompareEnds()
-            ? StateWithoutBlocks.of(state, settings.signers)
-            : new StateWithoutBlocks(state, List.of());
-    Optional<IdlePeriod> period =
-        periods.stream().filter(each -> each.contains(key, now)).findFirst();
+    StateWithoutBlocks key = keyOf(state);
+    Optional<IdlePeriod> period = findPeriod(key, now);
     if (period.isPresent()) {
       return period.get().decide(state, now);
     }
@@ -101,6 +101,30 @@ public final class IdlePeriodScheduler {
       }
     }
     return decision;
+  }
+
+  /** Returns until when an earlier decision about a state lasts; the present if that is unknown. */
+  public Instant keepsDecisionUntil(ClusterState state, Instant now) {
+    return findPeriod(keyOf(state), now)
+        .filter(period -> period.endsAlike)
+        .map(period -> period.end)
+        .orElse(now);
+  }
+
+  private Optional<IdlePeriod> findPeriod(StateWithoutBlocks key, Instant now) {
+    return periods.stream().filter(each -> each.contains(key, now)).findFirst();
+  }
+
+  /** Leaves out what the rules cannot tell apart. */
+  private StateWithoutBlocks keyOf(ClusterState state) {
+    ClusterMemory memory = state.status().memory();
+    Map<String, Location> locations = new HashMap<>(memory.locations());
+    locations.replaceAll(
+        (resource, last) -> new Location(last.role(), last.node(), last.since(), null, last.moves()));
+    ClusterState withoutReasons = state.withMemory(memory.withLocations(locations));
+    return mayCompareEnds()
+        ? StateWithoutBlocks.of(withoutReasons, settings.signers)
+        : new StateWithoutBlocks(withoutReasons, List.of());
   }
 
   /** A derivation would show the age in a fact. */

@@ -1,5 +1,6 @@
 package dev.drover.scheduler;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -146,6 +147,30 @@ class IdlePeriodSchedulerTest {
         ScenarioReader.read(Files.readString(file), file.toString(), file.getParent());
 
     assertThat(ScenarioSimulator.run(this::decideAndCompare, scenario)).allMatch(StepReport::holds);
+  }
+
+  /** Most of these decisions are reused without a second one at the end of their period. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "defaults/failed-starts-are-retried.yaml",
+        "defaults/restarts-and-then-moves.yaml",
+        "failures/on-fail-stop-expires.yaml",
+        "shutdown-lock/limit.yaml"
+      })
+  void decidesAboutFailuresAsTheRulesDo(String name) throws IOException, InputException {
+    decidesAboutEachBlockAsTheRulesDo(Path.of("scenarios", name));
+  }
+
+  /** {@link ClockDependence} relies on this. */
+  @Test
+  void onlyBuiltInRulesForSignersReadAnAge() {
+    assertThat(SCHEDULER.rules().catalogue().rules())
+        .filteredOn(rule -> !rule.stage().startsWith("8") && !rule.stage().startsWith("9"))
+        .extracting(RuleDescription::text)
+        .filteredOn(ClockDependence::mentionsAge)
+        .isNotEmpty()
+        .allMatch(text -> text.contains("\n  Signer("));
   }
 
   private ExecutableDecision decideAndCompare(ClusterState state, Instant now) {

@@ -1,6 +1,5 @@
 package dev.drover.model.config;
 
-import java.util.HashMap;
 import dev.drover.model.ResourceKind;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,14 +21,8 @@ final class Companions {
 
   private final Set<String> companions = new HashSet<>();
 
-  private final Map<String, List<String>> templates;
-
-  /** The outermost resource around each name. */
-  private final Map<String, ResourceConfig> services = new HashMap<>();
-
   private Companions(Configuration configuration) {
     this.configuration = configuration;
-    templates = configuration.resourcesByTemplate();
   }
 
   /** Returns the names of such resources and of their members. */
@@ -48,7 +41,6 @@ final class Companions {
     Map<String, String> general = SettingSet.combine(configuration.resourceDefaults());
     for (ResourceConfig outermost : configuration.resources()) {
       List<String> parts = namesIn(outermost).toList();
-      parts.forEach(part -> services.put(part, outermost));
       if (DefaultSettings.isPromotableClone(outermost, general)) {
         anchors.addAll(parts);
       } else if (outermost.selfAndDescendants().anyMatch(SignerOptions::areSetIn)) {
@@ -81,9 +73,12 @@ final class Companions {
             && expand(Stream.concat(Stream.ofNullable(colocation.primary()), inSets.stream()))
                 .anyMatch(name -> anchors.contains(name) || companions.contains(name));
     if (canMoveAnchor) {
-      expand(Stream.concat(Stream.ofNullable(colocation.dependent()), inSets.stream()))
-          .filter(name -> !anchors.contains(name))
-          .flatMap(name -> Stream.ofNullable(services.get(name)))
+      Set<String> dependents =
+          expand(Stream.concat(Stream.ofNullable(colocation.dependent()), inSets.stream()))
+              .filter(name -> !anchors.contains(name))
+              .collect(Collectors.toSet());
+      configuration.resources().stream()
+          .filter(outermost -> namesIn(outermost).anyMatch(dependents::contains))
           .flatMap(Companions::namesIn)
           .forEach(companions::add);
     }
@@ -91,6 +86,7 @@ final class Companions {
 
   /** Replaces tags and templates by their resources. */
   private Stream<String> expand(Stream<String> names) {
+    Map<String, List<String>> templates = configuration.resourcesByTemplate();
     return names
         .flatMap(name -> configuration.tags().getOrDefault(name, List.of(name)).stream())
         .flatMap(name -> templates.getOrDefault(name, List.of(name)).stream());

@@ -38,6 +38,7 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
   private final Partition partition;
   private final ClusterController controller;
   private final FencingSimulator fencing;
+  private final SimulatedRechecks rechecks;
 
   /** The operations of connections, which the controller runs itself. */
   private final Map<OperationAssignment, StartedAction> ownOperations = new HashMap<>();
@@ -48,7 +49,6 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
   private @Nullable LoggedDecision latest;
   private @Nullable ClusterState latestState;
   private @Nullable RecordedResourceNames names;
-  private SimulatedTimer.@Nullable Task recheck;
   private boolean isRechecking;
   private boolean isStarted;
 
@@ -57,8 +57,9 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
     this.partition = partition;
     controller =
         new ClusterController(
-            world.planner(), this, this, new LeaderToken(1, world.nextTerm(), 0), state);
+            world::decide, this, this, new LeaderToken(1, world.nextTerm(), 0), state);
     fencing = new FencingSimulator(world, partition, controller);
+    rechecks = new SimulatedRechecks(world, controller, this::recheck);
   }
 
   public ClusterController controller() {
@@ -76,17 +77,12 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
 
   /** Schedules the next periodic decision, instead of one that is scheduled. */
   void scheduleRecheck() {
-    cancelRecheck();
-    recheck =
-        world
-            .timer()
-            .scheduleInBackground(
-                world.stretch(controller.recheckInterval()),
-                () -> {
-                  isRechecking = true;
-                  controller.replan(now());
-                  scheduleRecheck();
-                });
+    rechecks.schedule();
+  }
+
+  private void recheck() {
+    isRechecking = true;
+    controller.replan(now());
   }
 
   /** Makes the cluster wait for the next attempt of fencing that has failed too often. */
@@ -108,18 +104,12 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
   void close() {
     controller.pausePlanning();
     fencing.close();
-    cancelRecheck();
+    rechecks.cancel();
   }
 
   @Override
   public void schedule(Duration delay, Consumer<Instant> task) {
     world.timer().scheduleInBackground(world.stretch(delay), () -> task.accept(now()));
-  }
-
-  private void cancelRecheck() {
-    if (recheck != null) {
-      world.timer().cancel(recheck);
-    }
   }
 
   /** Returns what the rules decide about the current state. */
@@ -277,6 +267,7 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
   @Override
   public void replicate(ClusterState state, List<EventLine> events) {
     // a later leader reads the state from this controller
+    rechecks.stateReplicated(state);
   }
 
   private Instant now() {

@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import java.util.Collections;
 import java.util.TreeSet;
 import java.util.SortedSet;
 import java.util.List;
@@ -14,9 +15,6 @@ import java.util.Set;
 public final class SimulatedTimer {
   /** A task that has not run yet. */
   public record Task(Instant time, long number, Runnable action) {}
-
-  /** Fewer simultaneous tasks run one by one, which shows the decision that each of them causes. */
-  private static final int MIN_BURST = 16;
 
   private final SimulatedMachines machines;
   private final SortedSet<Task> tasks =
@@ -49,6 +47,14 @@ public final class SimulatedTimer {
     }
   }
 
+  /** Gives a background task another time, and keeps its rank among simultaneous tasks. */
+  Task move(Task task, Instant time) {
+    Task moved = new Task(time, task.number, task.action);
+    tasks.remove(task);
+    tasks.add(moved);
+    return moved;
+  }
+
   public void cancel(Task task) {
     tasks.remove(task);
     awaited.remove(task);
@@ -64,32 +70,27 @@ public final class SimulatedTimer {
     return tasks.isEmpty() ? Optional.empty() : Optional.of(tasks.first().time);
   }
 
-  /**
-   * Advances the clock to the next task, and returns it for the caller to run. If it is part of a
-   * burst, the result runs all of that: a live leader, too, decides once about all waiting events.
-   */
-  public Runnable advance() {
-    Task first = takeNext();
-    List<Task> simultaneous = tasks.headSet(new Task(first.time, Long.MAX_VALUE, first.action)).stream().toList();
-    if (simultaneous.size() + 1 < MIN_BURST) {
-      return first.action;
-    }
-    return () -> {
-      first.action.run();
-      for (Task task : simultaneous) {
-        // An earlier task may have cancelled it.
-        if (tasks.contains(task)) {
-          cancel(task);
-          task.action.run();
-        }
-      }
-    };
+  /** Returns the tasks whose time has come, in their order. */
+  SortedSet<Task> due() {
+    return Collections.unmodifiableSortedSet(
+        tasks.headSet(new Task(machines.clock(), Long.MAX_VALUE, () -> {})));
   }
 
-  private Task takeNext() {
+  /** Runs the tasks that are due, without those that they cancel or add. */
+  void runDue() {
+    for (Task task : List.copyOf(due())) {
+      if (tasks.contains(task)) {
+        cancel(task);
+        task.action.run();
+      }
+    }
+  }
+
+  /** Advances the clock to the next task, and returns the task for the caller to run. */
+  public Runnable advance() {
     Task task = tasks.first();
     cancel(task);
     machines.setClock(task.time.isAfter(machines.clock()) ? task.time : machines.clock());
-    return task;
+    return task.action;
   }
 }

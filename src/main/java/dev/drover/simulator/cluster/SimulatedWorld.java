@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.StatedWitnesses;
@@ -32,6 +33,9 @@ public final class SimulatedWorld {
   /** The limit for rechecks, retries and monitors with an effect while time passes once. */
   private static final int MAX_TIMED_EVENTS = 10 * MAX_RECHECKS;
 
+  /** Fewer simultaneous tasks run one by one, which shows the decision that each of them causes. */
+  private static final int MIN_BURST = 16;
+
   private final TransitionPlanner planner;
   private final SimulatedMachines machines;
   private final SimulatedTimer timer;
@@ -53,6 +57,7 @@ public final class SimulatedWorld {
   private final List<ChainEvent> chainEvents = new ArrayList<>();
   private SimulatedChains chains;
   private long lastTerm;
+  private Instant lastDecisionTime = Instant.MIN;
 
   /**
    * Creates a cluster that has not decided yet.
@@ -130,9 +135,18 @@ public final class SimulatedWorld {
         log.addError("the cluster is still not idle after " + maxDecisions() + " decisions");
         return false;
       }
-      runTogether(timer.advance());
+      runTogether(nextTasks());
     }
     return true;
+  }
+
+  /**
+   * Advances to the next task. If many have had to wait for a decision, they run together, as on a
+   * live leader. Otherwise each result of a large transition could cause a decision.
+   */
+  private Runnable nextTasks() {
+    boolean haveWaited = machines.clock().equals(lastDecisionTime);
+    return haveWaited && timer.due().size() >= MIN_BURST ? timer::runDue : timer.advance();
   }
 
   private int maxDecisions() {
@@ -182,7 +196,7 @@ public final class SimulatedWorld {
       if (monitor == null && next.equals(until)) {
         machines.setClock(until);
       } else {
-        runTogether(monitor == null ? timer.advance() : monitor);
+        runTogether(monitor == null ? nextTasks() : monitor);
         isStable = runUntilIdle();
       }
     }
@@ -205,6 +219,12 @@ public final class SimulatedWorld {
 
   SimulatedPostgresqlAgent postgresql() {
     return postgresql;
+  }
+
+  /** Decides for a controller. */
+  ExecutableDecision decide(ClusterState state, Instant now) {
+    lastDecisionTime = now;
+    return planner.plan(state, now);
   }
 
   TransitionPlanner planner() {
