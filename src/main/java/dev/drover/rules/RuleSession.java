@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
@@ -47,6 +48,9 @@ public final class RuleSession implements AutoCloseable {
 
   /** The number of further firings for each inserted fact. One or two are usual. */
   private static final int FIRINGS_PER_FACT = 20;
+
+  /** So many firings take a few milliseconds. */
+  private static final int FIRINGS_BETWEEN_CANCELLATION_CHECKS = 1000;
 
   /** Creates a problem with the file and line of a rule. */
   @FunctionalInterface
@@ -85,6 +89,7 @@ public final class RuleSession implements AutoCloseable {
 
   private long insertedFacts;
   private long totalFirings;
+  private long matches;
   private @Nullable Match lastMatch;
 
   private boolean isClosed;
@@ -123,6 +128,7 @@ public final class RuleSession implements AutoCloseable {
    * @param stage the directory of the stage, such as {@code 3-score}
    * @return the number of firings
    * @throws InvalidRulesException if the stage does not exist, or if its rules are endless or fail
+   * @throws CancellationException if a {@link Cancellation} ends the decision
    */
   public int fireStage(String stage) {
     if (!stages.contains(stage)) {
@@ -132,6 +138,9 @@ public final class RuleSession implements AutoCloseable {
     session.getAgenda().getAgendaGroup(stage).setFocus();
     long remainingFirings = baseFiringLimit + FIRINGS_PER_FACT * insertedFacts - totalFirings;
     int count = fireAllRules((int) Math.min(remainingFirings, Integer.MAX_VALUE));
+    if (Cancellation.isRequested()) {
+      throw new CancellationException();
+    }
     totalFirings += count;
     lastSeenFacts.put(stage, factIndex.lastId());
     if (count >= remainingFirings) {
@@ -185,6 +194,9 @@ public final class RuleSession implements AutoCloseable {
   }
 
   private boolean acceptMatch(Match match) {
+    if (++matches % FIRINGS_BETWEEN_CANCELLATION_CHECKS == 0 && Cancellation.isRequested()) {
+      session.halt();
+    }
     String rule = match.getRule().getName();
     boolean isEnabled = settings.ruleFilter.test(rule);
     if (isEnabled) {

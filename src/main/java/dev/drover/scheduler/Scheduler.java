@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -227,7 +228,9 @@ public final class Scheduler {
   /** If a stage fails because of a conclusion, the error names its rule. */
   private static RuntimeException withRuleAtFault(RuntimeException error, RuleSession session) {
     RuleProblem cause =
-        error instanceof InvalidRulesException ? null : InvalidConclusionFinder.find(session);
+        error instanceof InvalidRulesException || error instanceof CancellationException
+            ? null
+            : InvalidConclusionFinder.find(session);
     return cause == null ? error : new InvalidRulesException(cause);
   }
 

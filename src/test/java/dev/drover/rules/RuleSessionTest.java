@@ -10,6 +10,8 @@ import dev.drover.model.sample.Usable;
 import dev.drover.rules.source.InvalidRulesException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +56,26 @@ class RuleSessionTest {
       assertEquals(0, session.fireStage("1-assess"));
       session.insertAll(List.of(new Seen("n2", true)));
       assertEquals(1, session.fireStage("1-assess"));
+    }
+  }
+
+  @Test
+  void cancellationEndsAStageAndLeavesNothingToTheNextSession() {
+    List<Seen> nodes = IntStream.range(0, 5000).mapToObj(n -> new Seen("n" + n, true)).toList();
+    try (RuleSession session = RULES.openSession()) {
+      session.insertAll(nodes);
+
+      assertThrows(
+          CancellationException.class,
+          () ->
+              Cancellation.runUntil(
+                  () -> !session.facts(Usable.class).isEmpty(),
+                  () -> session.fireStage("1-assess")));
+      assertEquals(1000, session.facts(Usable.class).size());
+    }
+    try (RuleSession session = RULES.openSession()) {
+      session.insertAll(nodes);
+      assertEquals(5000, session.fireStage("1-assess"));
     }
   }
 

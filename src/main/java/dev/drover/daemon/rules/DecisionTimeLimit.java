@@ -3,6 +3,7 @@ package dev.drover.daemon.rules;
 import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.Prose;
+import dev.drover.rules.Cancellation;
 import dev.drover.rules.RuleSession;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
@@ -48,7 +49,7 @@ public final class DecisionTimeLimit {
   }
 
   private static <T> T decide(Supplier<T> decision, Duration limit, int maxElapsedLimits) {
-    FutureTask<T> task = new FutureTask<>(decision::get);
+    FutureTask<T> task = new FutureTask<>(Cancellation.passOn(decision)::get);
     Thread thread = DaemonThreads.start("decision", task);
     for (int elapsedLimits = 1; ; elapsedLimits++) {
       try {

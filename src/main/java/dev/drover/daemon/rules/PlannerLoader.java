@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -288,6 +289,8 @@ public final class PlannerLoader {
         try {
           return DecisionTimeLimit.decide(
               () -> planner.plan(state, now), DecisionTimeLimit.DEFAULT);
+        } catch (CancellationException unwanted) {
+          throw unwanted;
         } catch (RuntimeException error) {
           throw withRelativePaths(folder, error);
         }
