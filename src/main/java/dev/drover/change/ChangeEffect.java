@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 public record ChangeEffect(
     List<PlannedChange> changes, String summary, ChangePreview preview, List<String> warnings) {
   private static final String UNSETTLED = "the simulated cluster does not settle";
+  private static final String UNKNOWN = "The actions are unknown.";
   private static final String AFTER_SCORES =
       "The agent then chooses where to promote. With equal scores, this would follow";
 
@@ -113,6 +114,20 @@ public record ChangeEffect(
             defeated,
             new ForecastSummary(List.of(), null, null)),
         HandoverPreview.findObstacles(state, next, now).stream().map("warning: "::concat).toList());
+  }
+
+  /** Describes a change of which not even the first actions are known. Waiting commands go on. */
+  public static ChangeEffect unknown(String cause) {
+    ForecastSummary forecast = new ForecastSummary(List.of(), cause, null);
+    return new ChangeEffect(
+        List.of(),
+        UNKNOWN,
+        new ChangePreview(true, List.of(), List.of(), List.of(), forecast),
+        List.of("warning: " + cause));
+  }
+
+  public boolean isUnknown() {
+    return changes.isEmpty() && preview.hasActions() && forecast().uncertainty() != null;
   }
 
   /** The start or promotion of a waiting signer is such a change. */

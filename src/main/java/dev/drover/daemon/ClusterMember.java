@@ -564,6 +564,7 @@ public final class ClusterMember
     parts.nodeListExchange.sendTo(peer);
     announceLeadership(peer);
     parts.nodeWorker.disconnected(peer.name());
+    parts.commandRouter.connectionClosed();
     repeatToolRequests(peer.name()::equals);
     if (!isConnected) {
       parts.faultyNodes.disconnected(peer, isClosedByPeer);
@@ -674,10 +675,12 @@ public final class ClusterMember
       PeerIdentity operator,
       Instant certificateTime,
       ClusterMessage.CommandRequest command,
-      Consumer<ClusterMessage.CommandResponse> respond) {
+      Consumer<ClusterMessage.CommandResponse> respond,
+      CompletableFuture<Void> disconnection) {
     context
         .loop()
-        .execute(() -> parts.commandRouter.handle(operator, certificateTime, command, respond));
+        .execute(() ->
+            parts.commandRouter.handle(operator, certificateTime, command, respond, disconnection));
   }
 
   /** Handles a request that a resource agent on this node makes by one of its tools. */

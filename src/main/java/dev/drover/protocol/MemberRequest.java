@@ -194,6 +194,15 @@ public sealed interface MemberRequest {
   @Verb("member-own-state")
   record ShowOwnState() implements MemberRequest {}
 
+  /** Tells the leader that nobody waits any more for a command that a member has forwarded. */
+  @Verb("member-client-left")
+  record ClientLeft(String member, long requestId) implements MemberRequest {
+    @Override
+    public Map<String, String> arguments() {
+      return Map.of("member", member, "number", Long.toString(requestId));
+    }
+  }
+
   /** Asks the daemon of a node to stop. */
   @Verb("member-stop-daemon")
   record StopDaemon(String node) implements MemberRequest {

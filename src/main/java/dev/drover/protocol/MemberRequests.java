@@ -2,6 +2,7 @@ package dev.drover.protocol;
 
 import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.MemberRequest.AnnounceExit;
+import dev.drover.protocol.MemberRequest.ClientLeft;
 import dev.drover.protocol.MemberRequest.CompileRules;
 import dev.drover.protocol.MemberRequest.CompileStoredRules;
 import dev.drover.protocol.MemberRequest.DescribeUnits;
@@ -75,6 +76,11 @@ public final class MemberRequests {
     add(ShowCondition.class, sent -> new ShowCondition());
     add(ShowFollowedLeader.class, sent -> new ShowFollowedLeader());
     add(ShowOwnState.class, sent -> new ShowOwnState());
+    add(
+        ClientLeft.class,
+        sent ->
+            new ClientLeft(
+                sent.getOrDefault("member", ""), Long.parseLong(sent.getOrDefault("number", "0"))));
     add(StopDaemon.class, sent -> new StopDaemon(sent.getOrDefault("node", "")));
     add(AnnounceExit.class, sent -> new AnnounceExit());
   }

@@ -67,6 +67,10 @@ class MemberRequestTest {
     assertSentAs(new MemberRequest.ShowCondition(), "member-condition", Map.of());
     assertSentAs(new MemberRequest.ShowFollowedLeader(), "member-followed-leader", Map.of());
     assertSentAs(new MemberRequest.ShowOwnState(), "member-own-state", Map.of());
+    assertSentAs(
+        new MemberRequest.ClientLeft("a", 7),
+        "member-client-left",
+        Map.of("member", "a", "number", "7"));
     assertSentAs(new MemberRequest.StopDaemon("a"), "member-stop-daemon", Map.of("node", "a"));
     assertSentAs(new MemberRequest.AnnounceExit(), "plan-exit", Map.of());
   }

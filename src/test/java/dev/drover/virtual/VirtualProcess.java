@@ -22,7 +22,7 @@ public final class VirtualProcess {
 
   private boolean isAlive = true;
   private boolean isPaused;
-  private @Nullable String pausedThread;
+  private Set<String> pausedThreads = Set.of();
 
   /** The time that the monotonic clock leaves out, including the rest of its present stop. */
   private long skippedNanos;
@@ -51,7 +51,7 @@ public final class VirtualProcess {
 
   /** Whether the process is alive, and no thread stands still. */
   public boolean isResponsive() {
-    return isAlive && !isPaused && pausedThread == null;
+    return isAlive && !isPaused && pausedThreads.isEmpty();
   }
 
   /** Whether a thread with this name waits for a disk or the like. */
@@ -81,7 +81,7 @@ public final class VirtualProcess {
   }
 
   boolean isPaused(String thread) {
-    return isPaused || thread.equals(pausedThread);
+    return isPaused || pausedThreads.contains(thread);
   }
 
   /** Discards all tasks. Nothing is closed. */
@@ -118,13 +118,17 @@ public final class VirtualProcess {
   }
 
   public void pauseThread(String name) {
-    pausedThread = name;
+    pauseThreads(name);
+  }
+
+  public void pauseThreads(String... names) {
+    pausedThreads = Set.of(names);
   }
 
   /** Lets the threads continue, in a random order. */
   public void resume() {
     isPaused = false;
-    pausedThread = null;
+    pausedThreads = Set.of();
     threads.values().forEach(named -> named.forEach(VirtualThread::wakeUp));
   }
 }

@@ -7,6 +7,8 @@ import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -16,17 +18,19 @@ import java.util.function.Supplier;
  * @param requestedBy the operator or node that sent the command
  * @param respond receives the response once, on the event loop
  * @param basisCheck returns the rejection if the command relies on a forecast that no longer holds
+ * @param disconnection is done once the client has left
  */
 public record LeaderCommandContext(
     ActiveLeader leader,
     String requestedBy,
     Consumer<CommandResponse> respond,
-    Supplier<Optional<CommandResponse>> basisCheck) {
+    Supplier<Optional<CommandResponse>> basisCheck,
+    Future<?> disconnection) {
 
-  /** Creates the context of a command that relies on no forecast. */
+  /** Creates the context of a command that relies on no forecast, and makes none. */
   public LeaderCommandContext(
       ActiveLeader leader, String requestedBy, Consumer<CommandResponse> respond) {
-    this(leader, requestedBy, respond, Optional::empty);
+    this(leader, requestedBy, respond, Optional::empty, new CompletableFuture<Void>());
   }
 
   /** Continues with the command, or rejects it because its forecast is outdated. */

@@ -14,7 +14,10 @@ import java.util.function.Supplier;
  * seconds in a large cluster.
  */
 public final class QueryThread {
-  private static final int MAX_WAITING = 100;
+  static final int MAX_WAITING = 100;
+
+  static final CommandResponse TOO_MANY =
+      CommandResponse.unavailable(MAX_WAITING + " queries are already pending");
 
   private final NodeEventLoop loop;
   private final DaemonLogger logger;
@@ -48,10 +51,10 @@ public final class QueryThread {
     submit(query, result -> passOn(result, then, onFailure), onFailure);
   }
 
-  private <T> void submit(
+  <T> void submit(
       Supplier<T> query, Consumer<T> then, Consumer<CommandResponse> onFailure) {
     if (!capacity.tryAcquire()) {
-      onFailure.accept(CommandResponse.unavailable(MAX_WAITING + " queries are already pending"));
+      onFailure.accept(TOO_MANY);
       return;
     }
     thread.execute(() -> {

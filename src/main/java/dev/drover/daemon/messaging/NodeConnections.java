@@ -157,6 +157,10 @@ public final class NodeConnections implements ConnectionListener {
         .toList();
   }
 
+  public boolean isOpen(Connection connection) {
+    return open.contains(connection);
+  }
+
   /** Returns the connections to a node, the oldest first. */
   private List<Connection> to(String node) {
     return connections.entrySet().stream()

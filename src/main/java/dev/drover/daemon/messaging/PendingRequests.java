@@ -40,14 +40,15 @@ public final class PendingRequests {
    * Sends a request to another node. There is always a response, even if the node sends none.
    *
    * @param request a command, whose number is replaced
+   * @return the number with which it was sent; 0 if too many are pending
    */
-  public void send(
+  public long send(
       String node, ClusterMessage.CommandRequest request, Consumer<CommandResponse> response) {
     if (pending.size() >= MAX_PENDING) {
       response.accept(
           CommandResponse.unavailable(
               MAX_PENDING + " commands are already pending, which is the limit"));
-      return;
+      return 0;
     }
     long number = ++lastNumber;
     pending.put(number, new PendingRequest(node, request.command(), response));
@@ -63,6 +64,12 @@ public final class PendingRequests {
             request.certifiedAt()))) {
       fail(number, "is unreachable");
     }
+    return number;
+  }
+
+  /** Stops waiting for the response to a request, and returns whether it was still pending. */
+  public boolean forget(long number) {
+    return pending.remove(number) != null;
   }
 
   private void fail(long number, String problem) {

@@ -28,6 +28,11 @@ public final class AcceptedClient implements AutoCloseable {
     return CommandSocket.decodeRequest(operator, conversation.receive(TIMEOUT));
   }
 
+  /** Whether the client has stopped waiting for the response to its command. */
+  boolean hasLeft() {
+    return conversation.isClosedByPeer();
+  }
+
   /** Sends the response to the command. */
   public void respond(CommandResponse response) throws IOException {
     conversation.send(CommandSocket.encode(response), TIMEOUT);

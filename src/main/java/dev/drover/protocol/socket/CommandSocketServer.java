@@ -22,11 +22,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
@@ -46,12 +48,14 @@ public final class CommandSocketServer implements AutoCloseable {
      * Carries out a command.
      *
      * @param certificateTime when the operator's certificate was created
+     * @param disconnection completes if the client leaves before the response
      */
     void handleLocalCommand(
         PeerIdentity operator,
         Instant certificateTime,
         CommandRequest command,
-        Consumer<CommandResponse> respond);
+        Consumer<CommandResponse> respond,
+        CompletableFuture<Void> disconnection);
   }
 
   /** Further clients use the network. */
@@ -59,6 +63,8 @@ public final class CommandSocketServer implements AutoCloseable {
 
   /** Longer than a client waits. */
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(80);
+
+  private static final Duration CLIENT_POLL_INTERVAL = Duration.ofMillis(100);
 
   private final Path file;
   private final X509TrustManager authority;
@@ -123,16 +129,22 @@ public final class CommandSocketServer implements AutoCloseable {
       if (!operator.role().isOperator() || admission.rejectionReason(operator) != null) {
         return;
       }
-      if (!Boolean.TRUE.equals(await(handler::checkLeader, AcceptedClient.TIMEOUT))) {
+      if (!Boolean.TRUE.equals(await(handler::checkLeader, AcceptedClient.TIMEOUT, () -> false))) {
         return;
       }
       CommandRequest command = client.admit(operator.name());
       Instant certificateTime = CertificateIssuer.creationTime(chain[0]);
+      CompletableFuture<Void> disconnection = new CompletableFuture<>();
       CommandResponse response =
           await(
-              respond -> handler.handleLocalCommand(operator, certificateTime, command, respond),
-              RESPONSE_TIMEOUT);
-      if (response != null) {
+              respond ->
+                  handler.handleLocalCommand(
+                      operator, certificateTime, command, respond, disconnection),
+              RESPONSE_TIMEOUT,
+              client::hasLeft);
+      if (response == null) {
+        disconnection.complete(null);
+      } else {
         client.respond(response);
       }
     } catch (IOException | GeneralSecurityException rejected) {
@@ -142,12 +154,19 @@ public final class CommandSocketServer implements AutoCloseable {
     }
   }
 
-  /** Returns the answer to a question; null if there is none in time. */
-  private static <T> @Nullable T await(Consumer<Consumer<T>> question, Duration timeout)
+  /** Returns the answer to a question; null if there is none in time, or it is not needed any more. */
+  private static <T> @Nullable T await(
+      Consumer<Consumer<T>> question, Duration timeout, BooleanSupplier isNeedless)
       throws InterruptedException {
     BlockingQueue<T> answers = new ArrayBlockingQueue<>(1);
     question.accept(answers::offer);
-    return answers.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    for (long polls = timeout.dividedBy(CLIENT_POLL_INTERVAL); polls > 0; polls--) {
+      T answer = answers.poll(CLIENT_POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+      if (answer != null || isNeedless.getAsBoolean()) {
+        return answer;
+      }
+    }
+    return null;
   }
 
   /** Removes the socket. A response that is under way, such as that to a stop, gets a second. */

@@ -70,6 +70,15 @@ final class SocketConversation implements AutoCloseable {
     return texts;
   }
 
+  /** Whether the other side has closed the socket. Call it only while that side has to be silent. */
+  boolean isClosedByPeer() {
+    try {
+      return channel.read(ByteBuffer.allocate(1)) < 0;
+    } catch (IOException reset) {
+      return true;
+    }
+  }
+
   private static int checkSize(int size, int remaining) throws IOException {
     if (size < 0 || size > remaining) {
       throw new IOException("the message is longer than " + (MAX_BYTES >> 20) + " MiB");

@@ -275,9 +275,20 @@ public final class CommandCluster implements AutoCloseable {
 
   /** Keeps the checks of the configuration from running in any daemon. */
   public void holdChecks() {
+    holdThreads("checks", "checks-spare");
+  }
+
+  /** Lets some threads of each daemon stand still, as if their next task never ended. */
+  public void holdThreads(String... names) {
     cluster.machines().stream()
         .flatMap(machine -> Stream.ofNullable(machine.process()))
-        .forEach(process -> process.threads.pauseThread("checks"));
+        .forEach(process -> process.threads.pauseThreads(names));
+  }
+
+  public void releaseThreads() {
+    cluster.machines().stream()
+        .flatMap(machine -> Stream.ofNullable(machine.process()))
+        .forEach(process -> process.threads.resume());
   }
 
   /** Returns the file that lists the units which the machines start at boot. */

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -84,6 +85,20 @@ public final class Operator {
       PeerIdentity peer = new PeerIdentity(process.machine.site.cluster(), PeerRole.OPERATOR, mark);
       deliver(process, new Sender(mark, peer, Instant.EPOCH), request, observed);
     }
+  }
+
+  /** Sends a command to a running member, and closes the connection after some time. */
+  public void sendAndLeave(String member, Encoded command, Duration patience) {
+    DaemonProcess process = Objects.requireNonNull(cluster.machine(member).process());
+    String mark = nextMark();
+    PeerIdentity peer = new PeerIdentity(process.machine.site.cluster(), PeerRole.OPERATOR, mark);
+    OperatorConnection connection =
+        new OperatorConnection(
+            process, process.acceptor, new Sender(mark, peer, Instant.EPOCH), response -> {});
+    CommandRequest request =
+        new CommandRequest(1, mark, command.verb(), command.arguments().values());
+    process.networkThread.execute(() -> connection.open(request));
+    process.networkThread.after(patience, connection::leave);
   }
 
   /** The id of an operator's connection, and what the operator's certificate says. */
@@ -288,12 +303,16 @@ public final class Operator {
       daemon.received(this, new Frame(MessageCodec.kindOf(request), MessageCodec.encode(request)));
     }
 
+    void leave() {
+      daemon.closed(
+          this, new Disconnection(DisconnectReason.CLOSED_BY_REMOTE, remoteHost(), peer(), ""));
+    }
+
     @Override
     public boolean send(Frame frame) {
       if (frame.kind() != Frame.HEARTBEAT) {
         process.networkThread.execute(() -> {
-          daemon.closed(
-              this, new Disconnection(DisconnectReason.CLOSED_BY_REMOTE, remoteHost(), peer(), ""));
+          leave();
           try {
             respond.accept(
                 (CommandResponse) MessageCodec.decodeMessage(frame.kind(), frame.payload()));

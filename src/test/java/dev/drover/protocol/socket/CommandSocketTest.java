@@ -13,15 +13,18 @@ import dev.drover.cli.status.MinimalStatusClient;
 import dev.drover.client.CommandClient;
 import dev.drover.daemon.TestCluster;
 import dev.drover.levels.TestLevel;
+import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ShowStatus;
 import dev.drover.protocol.socket.CommandSocket.EncodedResponse;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.OperatorRole;
+import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteConfiguration.Member;
 import dev.drover.transport.peer.SiteFileWriter;
+import dev.drover.transport.tls.TlsCredentials;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -37,8 +40,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -88,6 +95,40 @@ class CommandSocketTest {
   void onlyTheOwnerCanOpenIt() throws IOException {
     assertEquals(
         "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(socket.file())));
+  }
+
+  @Test
+  void serverNoticesThatAClientHasLeft(@TempDir Path own) throws Exception {
+    CompletableFuture<Void> hasLeft = new CompletableFuture<>();
+    CommandSocketServer.Handler silent =
+        new CommandSocketServer.Handler() {
+          @Override
+          public void checkLeader(Consumer<Boolean> respond) {
+            respond.accept(true);
+          }
+
+          @Override
+          public void handleLocalCommand(
+              PeerIdentity operator,
+              Instant certificateTime,
+              CommandRequest command,
+              Consumer<CommandResponse> respond,
+              CompletableFuture<Void> disconnection) {
+            var unused = disconnection.thenAccept(hasLeft::complete);
+          }
+        };
+    CommandSocket other = new CommandSocket(own.resolve("socket"), TIMEOUT);
+    var authority = TlsCredentials.read(cluster.tls("a")).trustManager();
+    Path certificate = cluster.tls("ann").certificate();
+
+    try (var unused = new CommandSocketServer(other, authority, peer -> null, silent)) {
+      assertThrows(
+          IOException.class,
+          () -> other.send(certificate, "status", Map.of(), Duration.ofMillis(100)));
+
+      // The server would otherwise wait for the response for longer than this.
+      hasLeft.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    }
   }
 
   @Test

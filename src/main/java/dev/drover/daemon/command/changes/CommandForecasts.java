@@ -6,7 +6,8 @@ import dev.drover.analysis.switchover.Departure;
 import dev.drover.change.ChangeEffect;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.LeaderCommandContext;
-import dev.drover.daemon.command.QueryThread;
+import dev.drover.daemon.command.PreviewLimit;
+import dev.drover.daemon.command.PreviewThreads;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.readiness.LiveClusterReader;
@@ -20,6 +21,7 @@ import dev.drover.protocol.ForecastScope;
 import dev.drover.protocol.ForecastSummary;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.ResponseData.CommittedChange;
+import dev.drover.rules.Cancellation;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.simulator.exploration.DecisionCache;
 import dev.drover.simulator.forecast.ChangeForecast;
@@ -35,16 +37,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Runs the forecasts of commands on a thread with a limited queue, and tells whether they still
- * hold. On the event loop only.
+ * Runs the forecasts of commands within their limits, and tells whether they still hold. On the
+ * event loop only.
  */
 public final class CommandForecasts {
-  /**
-   * The limit for a forecast that is only shown. Like the other, it includes the time in the queue.
-   */
-  private static final Duration BRIEF_LIMIT = Duration.ofSeconds(3);
-
-  private static final Duration FULL_LIMIT = ReadinessHandler.TIME_LIMIT;
+  /** The further time for one decision, after a simulation has reached its limit. */
+  private static final Duration FIRST_ACTIONS_LIMIT = Duration.ofSeconds(1);
 
   /** Adds a command's own warnings to its effect. It runs on the thread of the forecast. */
   interface Advice {
@@ -60,21 +58,21 @@ public final class CommandForecasts {
   private final NodeContext context;
   private final LiveClusterReader reader;
   private final StoredConfiguration stored;
-  private final QueryThread thread;
+  private final PreviewThreads threads;
 
   /** An operator's stop must not wait for the long forecasts of others. */
-  private final QueryThread briefThread;
+  private final PreviewThreads briefThreads;
 
   public CommandForecasts(
       NodeContext context,
       LiveClusterReader reader,
       StoredConfiguration stored,
-      QueryThread thread) {
+      PreviewThreads threads) {
     this.context = context;
     this.reader = reader;
     this.stored = stored;
-    this.thread = thread;
-    this.briefThread = new QueryThread("brief-forecasts", context);
+    this.threads = threads;
+    this.briefThreads = PreviewThreads.withSpare("brief-forecasts", context);
   }
 
   /** Predicts a change of the configuration or of tickets. A failure goes to the operator. */
@@ -85,9 +83,12 @@ public final class CommandForecasts {
       LeaderCommandContext request,
       Consumer<ChangeEffect> then) {
     String basis = stored.forecastBasis(request.state());
-    QueryThread chosen = scope == ForecastScope.BRIEF ? briefThread : thread;
-    chosen.compute(
-        prepare(after, scope, advice, request),
+    // Commands that wait poll the present state, and could never finish without its decision.
+    compute(
+        after,
+        after.equals(request.state()) ? ForecastScope.FULL : scope,
+        advice,
+        request,
         effect ->
             then.accept(
                 effect.withForecast(
@@ -103,15 +104,13 @@ public final class CommandForecasts {
   Consumer<CommandResponse> explaining(
       Configuration after, Advice advice, LeaderCommandContext request) {
     CompletableFuture<List<String>> warnings = new CompletableFuture<>();
-    briefThread.compute(
-        prepare(
-            new ClusterState(after, request.state().status()),
-            ForecastScope.BRIEF,
-            advice,
-            request),
+    compute(
+        new ClusterState(after, request.state().status()),
+        ForecastScope.BRIEF,
+        advice,
+        request,
         effect -> warnings.complete(effect.warnings()),
         failure -> warnings.complete(List.of()));
-    context.loop().schedule(FULL_LIMIT, () -> warnings.complete(List.of()));
     return response -> {
       CommittedChange change = response.result().change();
       if (change == null) {
@@ -128,54 +127,77 @@ public final class CommandForecasts {
   /** Continues with a move without a target, unless its forecast shows that it is in vain. */
   void guardDeparture(ConfigurationOverride ban, LeaderCommandContext request, Runnable then) {
     LiveCluster cluster = reader.read(request.leader());
-    Instant end = context.monotonicClock().instant().plus(FULL_LIMIT);
-    var predictor =
-        new OutagePredictor(
-            cluster,
-            context.clock().instant(),
-            () -> context.monotonicClock().instant().isAfter(end));
+    PreviewLimit limit = new PreviewLimit(PreviewLimit.FULL, context, request);
+    var predictor = new OutagePredictor(cluster, context.clock().instant(), limit::isReached);
     var effective = stored.captureEffective();
-    thread.compute(
+    // Neither a slow forecast nor failing rules may prevent a move.
+    threads.compute(
+        limit,
         () -> new Departure(ban).findObstacle(cluster, predictor, effective),
+        Optional.empty(),
         obstacle ->
             obstacle.ifPresentOrElse(
                 reason -> request.reject("nothing was changed: " + reason), then),
-        // Neither a slow forecast nor failing rules may prevent a move.
-        failure -> thread.passOn(ban, unjudged -> then.run(), request.respond()));
+        failure -> threads.passOn(ban, unjudged -> then.run(), request.respond()));
   }
 
   /** Decides about the present state outside the event loop. A failure goes to the operator. */
   void decide(TransitionPlanner planner, LeaderCommandContext request, Consumer<Decision> then) {
     ClusterState state = request.state();
     Instant now = context.clock().instant();
-    briefThread.compute(
-        () -> planner.plan(state, now).decision(),
-        decision -> request.ifForecastHolds(() -> then.accept(decision)),
+    PreviewLimit limit = new PreviewLimit(PreviewLimit.FULL, context, request);
+    briefThreads.<Optional<Decision>>compute(
+        limit,
+        () -> Optional.of(planner.plan(state, now).decision()),
+        Optional.empty(),
+        result ->
+            result.ifPresentOrElse(
+                decision -> request.ifForecastHolds(() -> then.accept(decision)),
+                () ->
+                    request.reject(
+                        "nothing was changed: %s%nhint: run the command again"
+                            .formatted(limit.describe()))),
         request.respond());
   }
 
-  private Supplier<ChangeEffect> prepare(
-      ClusterState after, ForecastScope scope, Advice advice, LeaderCommandContext request) {
+  private void compute(
+      ClusterState after,
+      ForecastScope scope,
+      Advice advice,
+      LeaderCommandContext request,
+      Consumer<ChangeEffect> then,
+      Consumer<CommandResponse> onFailure) {
     LiveCluster cluster = reader.read(request.leader());
     Instant now = context.clock().instant();
-    Duration limit = scope == ForecastScope.BRIEF ? BRIEF_LIMIT : FULL_LIMIT;
-    Instant end = context.monotonicClock().instant().plus(limit);
-    Runnable checkLimit =
-        LiveCluster.endingIf(() -> context.monotonicClock().instant().isAfter(end));
+    boolean isBrief = scope == ForecastScope.BRIEF;
+    Duration duration = isBrief ? PreviewLimit.BRIEF : PreviewLimit.FULL;
+    PreviewLimit limit = new PreviewLimit(duration, context, request);
+    PreviewThreads chosen = isBrief ? briefThreads : threads;
+    chosen.compute(
+        new PreviewLimit(duration.plus(FIRST_ACTIONS_LIMIT), context, request),
+        prepare(cluster, now, after, scope, advice, limit),
+        ChangeEffect.unknown(limit.describe()),
+        then,
+        onFailure);
+  }
+
+  private Supplier<ChangeEffect> prepare(
+      LiveCluster cluster,
+      Instant now,
+      ClusterState after,
+      ForecastScope scope,
+      Advice advice,
+      PreviewLimit limit) {
     return () -> {
       try {
         if (after.equals(cluster.state())) {
           return describeNextDecision(cluster.planner(), after, now, advice);
         }
-        Forecaster forecaster = cluster.withCheck(checkLimit).createForecaster(now);
-        ChangeForecast forecast =
-            scope == ForecastScope.UNDONE
-                ? forecaster.afterUndoneChange(after)
-                : forecaster.afterChange(after);
-        return advice.addTo(ChangeEffect.of(forecast, checkLimit), forecast.explanation());
+        return Cancellation.runUntil(
+            limit::isReached, () -> simulate(cluster, now, after, scope, advice, limit));
       } catch (CancellationException timeIsUp) {
-        String cause = "the simulation took longer than %d s".formatted(limit.toSeconds());
-        return asIncomplete(describeNextDecision(cluster.planner(), after, now, advice), cause);
+        return asIncomplete(
+            describeNextDecision(cluster.planner(), after, now, advice), limit.describe());
       } catch (InvalidRulesException failure) {
         throw new IllegalArgumentException(
             "the cluster's rules fail with this configuration: %s%nhint: replace the rules with `drover policy apply` first"
@@ -189,6 +211,22 @@ public final class CommandForecasts {
         return asIncomplete(firstActions, "the simulation failed");
       }
     };
+  }
+
+  private static ChangeEffect simulate(
+      LiveCluster cluster,
+      Instant now,
+      ClusterState after,
+      ForecastScope scope,
+      Advice advice,
+      PreviewLimit limit) {
+    Runnable checkLimit = LiveCluster.endingIf(limit::isReached);
+    Forecaster forecaster = cluster.withCheck(checkLimit).createForecaster(now);
+    ChangeForecast forecast =
+        scope == ForecastScope.UNDONE
+            ? forecaster.afterUndoneChange(after)
+            : forecaster.afterChange(after);
+    return advice.addTo(ChangeEffect.of(forecast, checkLimit), forecast.explanation());
   }
 
   private static ChangeEffect asIncomplete(ChangeEffect firstActions, String cause) {

@@ -245,6 +245,11 @@ public final class MigrationHandler {
   }
 
   private static CommandResponse judge(ChangeEffect effect, Configuration after, boolean isForced) {
+    if (effect.isUnknown() && !isForced) {
+      return CommandResponse.rejected(
+          "the migration was not finished, because %s%nhint: run the command again, or use `drover migrate finish --force`"
+              .formatted(effect.forecast().uncertainty()));
+    }
     CommandResponse preview = effect.toResponse(List.of());
     List<String> disturbed =
         effect.changes().stream().flatMap(change -> disturbedBy(change, after)).distinct().toList();

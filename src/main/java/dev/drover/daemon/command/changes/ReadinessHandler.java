@@ -3,7 +3,8 @@ package dev.drover.daemon.command.changes;
 import dev.drover.analysis.readiness.LiveCluster;
 import dev.drover.analysis.readiness.OutagePredictor;
 import dev.drover.daemon.command.LeaderCommandContext;
-import dev.drover.daemon.command.QueryThread;
+import dev.drover.daemon.command.PreviewLimit;
+import dev.drover.daemon.command.PreviewThreads;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.readiness.ReadinessMonitor;
@@ -28,38 +29,33 @@ import dev.drover.protocol.OperatorRequest.ShowReadiness;
 import dev.drover.protocol.OperatorRequest.StopNodes;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
 import dev.drover.state.ConfigurationOverride;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Tells operators whether the services can fail over, and which ones a command would take down. */
 public final class ReadinessHandler {
-  /** The operator's command waits for the prediction. */
-  static final Duration TIME_LIMIT = Duration.ofSeconds(15);
-
   private static final int MAX_CAUSES = 10;
 
   private final NodeContext context;
   private final ReadinessMonitor monitor;
   private final StoredConfiguration stored;
-  private final QueryThread thread;
+  private final PreviewThreads threads;
 
   public ReadinessHandler(
       NodeContext context,
       ReadinessMonitor monitor,
       StoredConfiguration stored,
-      QueryThread thread) {
+      PreviewThreads threads) {
     this.context = context;
     this.monitor = monitor;
     this.stored = stored;
-    this.thread = thread;
+    this.threads = threads;
   }
 
   public void show(ShowReadiness command, LeaderCommandContext request) {
@@ -85,23 +81,18 @@ public final class ReadinessHandler {
   public void predictOutages(PredictOutages command, LeaderCommandContext request) {
     LiveCluster cluster = monitor.reader().read(request.leader());
     Instant now = context.clock().instant();
-    Instant end = context.monotonicClock().instant().plus(TIME_LIMIT);
+    PreviewLimit limit = new PreviewLimit(PreviewLimit.FULL, context, request);
     Function<OutagePredictor, List<Outage>> prediction =
         predictionOf(command.command(), cluster, now);
     OutagePredictor predictor =
-        new OutagePredictor(cluster, now, () -> context.monotonicClock().instant().isAfter(end));
+        new OutagePredictor(cluster, now, limit::isReached);
     String basis = stored.forecastBasis(cluster.state());
-    thread.answer(
-        () -> {
-          try {
-            return CommandResponse.ok(describe(prediction.apply(predictor)))
-                .withData(ForecastSummary.ofBasis(basis));
-          } catch (CancellationException timeIsUp) {
-            return CommandResponse.ok(
-                "a service may be down afterwards: the simulation took longer than %d s"
-                    .formatted(TIME_LIMIT.toSeconds()));
-          }
-        },
+    threads.answer(
+        limit,
+        () ->
+            CommandResponse.ok(describe(prediction.apply(predictor)))
+                .withData(ForecastSummary.ofBasis(basis)),
+        CommandResponse.ok("a service may be down afterwards: " + limit.describe()),
         request.respond());
   }
 

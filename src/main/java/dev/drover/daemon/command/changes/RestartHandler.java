@@ -6,7 +6,8 @@ import dev.drover.analysis.switchover.RestartPlanner.Accepted;
 import dev.drover.analysis.switchover.RestartPlanner.Rejected;
 import dev.drover.analysis.switchover.RestartPlanner.Verdict;
 import dev.drover.daemon.command.LeaderCommandContext;
-import dev.drover.daemon.command.QueryThread;
+import dev.drover.daemon.command.PreviewLimit;
+import dev.drover.daemon.command.PreviewThreads;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.readiness.LiveClusterReader;
@@ -15,16 +16,14 @@ import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.OperatorRequest.BeginRestart;
 import dev.drover.protocol.OperatorRequest.ShowRestart;
 import dev.drover.state.ConfigurationOverride;
-import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CancellationException;
 
 /** Begins rolling restarts, and reports their progress. On the event loop only. */
 public final class RestartHandler {
   private final NodeContext context;
   private final LiveClusterReader reader;
   private final StoredConfiguration stored;
-  private final QueryThread thread;
+  private final PreviewThreads threads;
   private final SwitchoverFinisher switchovers;
   private final RestartFinisher finisher;
 
@@ -32,28 +31,28 @@ public final class RestartHandler {
       NodeContext context,
       LiveClusterReader reader,
       StoredConfiguration stored,
-      QueryThread thread,
+      PreviewThreads threads,
       SwitchoverFinisher switchovers,
       RestartFinisher finisher) {
     this.context = context;
     this.reader = reader;
     this.stored = stored;
-    this.thread = thread;
+    this.threads = threads;
     this.switchovers = switchovers;
     this.finisher = finisher;
   }
 
   public void begin(BeginRestart command, LeaderCommandContext request) {
     stored.versions().requireSupported(context.site().memberNames());
-    Instant end = context.monotonicClock().instant().plus(ReadinessHandler.TIME_LIMIT);
+    PreviewLimit limit = new PreviewLimit(PreviewLimit.FULL, context, request);
     LiveCluster cluster =
-        reader
-            .read(request.leader())
-            .withCheck(LiveCluster.endingIf(() -> context.monotonicClock().instant().isAfter(end)));
+        reader.read(request.leader()).withCheck(LiveCluster.endingIf(limit::isReached));
     List<ConfigurationOverride> before = stored.locationOverrides();
     var planner = new RestartPlanner(cluster, switchovers.createJudge(request.leader()), before);
-    thread.compute(
-        () -> plan(planner, command),
+    threads.<Verdict>compute(
+        limit,
+        () -> planner.plan(command),
+        new Rejected(limit.describe() + "\nhint: try again"),
         verdict -> {
           if (verdict instanceof Accepted accepted) {
             carryOut(command, accepted, before, request);
@@ -72,16 +71,6 @@ public final class RestartHandler {
   public void show(ShowRestart command, LeaderCommandContext request) {
 
     request.respond(JsonResponse.of(finisher.progressOf(command.id())));
-  }
-
-  private static Verdict plan(RestartPlanner planner, BeginRestart command) {
-    try {
-      return planner.plan(command);
-    } catch (CancellationException timeIsUp) {
-      return new Rejected(
-          "the simulation took longer than %d s%nhint: try again"
-              .formatted(ReadinessHandler.TIME_LIMIT.toSeconds()));
-    }
   }
 
   private void carryOut(

@@ -10,7 +10,8 @@ import dev.drover.analysis.switchover.SwitchoverPlanner.Accepted;
 import dev.drover.analysis.switchover.SwitchoverPlanner.Rejected;
 import dev.drover.analysis.switchover.SwitchoverPlanner.Verdict;
 import dev.drover.daemon.command.LeaderCommandContext;
-import dev.drover.daemon.command.QueryThread;
+import dev.drover.daemon.command.PreviewLimit;
+import dev.drover.daemon.command.PreviewThreads;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.command.surveys.EndpointSurvey;
 import dev.drover.daemon.core.NodeContext;
@@ -28,7 +29,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 
 /** Begins switchovers, and reports their progress. On the event loop only. */
@@ -40,7 +40,7 @@ public final class SwitchoverHandler {
   private final NodeContext context;
   private final LiveClusterReader reader;
   private final StoredConfiguration stored;
-  private final QueryThread thread;
+  private final PreviewThreads threads;
   private final SwitchoverFinisher finisher;
   private final EndpointSurvey endpoints;
 
@@ -48,14 +48,14 @@ public final class SwitchoverHandler {
       NodeContext context,
       LiveClusterReader reader,
       StoredConfiguration stored,
-      QueryThread thread,
+      PreviewThreads threads,
       SwitchoverFinisher finisher,
       EndpointSurvey endpoints) {
     this.endpoints = endpoints;
     this.context = context;
     this.reader = reader;
     this.stored = stored;
-    this.thread = thread;
+    this.threads = threads;
     this.finisher = finisher;
   }
 
@@ -65,10 +65,13 @@ public final class SwitchoverHandler {
       request.reject("nothing was changed: " + refusal.get());
       return;
     }
-    SwitchoverPlanner planner = createPlanner(request);
+    PreviewLimit limit = new PreviewLimit(PreviewLimit.FULL, context, request);
+    SwitchoverPlanner planner = createPlanner(request, limit);
     List<ConfigurationOverride> before = stored.locationOverrides();
-    thread.compute(
-        () -> plan(planner, command),
+    threads.<Verdict>compute(
+        limit,
+        () -> planner.plan(command),
+        new Rejected(limit.describe() + "\nhint: try again, or use `drover resource move`"),
         verdict -> {
           if (verdict instanceof Rejected rejected) {
             request.reject("nothing was changed: " + rejected.reason());
@@ -89,26 +92,15 @@ public final class SwitchoverHandler {
     finisher.report(command.id(), request);
   }
 
-  private SwitchoverPlanner createPlanner(LeaderCommandContext request) {
+  private SwitchoverPlanner createPlanner(LeaderCommandContext request, PreviewLimit limit) {
     LiveCluster cluster = reader.read(request.leader());
     Instant now = context.clock().instant();
-    Instant end = context.monotonicClock().instant().plus(ReadinessHandler.TIME_LIMIT);
     return new SwitchoverPlanner(
         cluster,
-        new OutagePredictor(cluster, now, () -> context.monotonicClock().instant().isAfter(end)),
+        new OutagePredictor(cluster, now, limit::isReached),
         stored.captureEffective(),
         stored.snapshot().overrides(),
         now);
-  }
-
-  private static Verdict plan(SwitchoverPlanner planner, BeginSwitchover command) {
-    try {
-      return planner.plan(command);
-    } catch (CancellationException timeIsUp) {
-      return new Rejected(
-          "the simulation took longer than %d s%nhint: try again, or use `drover resource move`"
-              .formatted(ReadinessHandler.TIME_LIMIT.toSeconds()));
-    }
   }
 
   /** Notes which parts answer other nodes now. Only their silence afterwards is a failure. */

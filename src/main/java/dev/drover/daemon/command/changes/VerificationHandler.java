@@ -9,7 +9,8 @@ import dev.drover.change.ObservationCollector;
 import dev.drover.change.OperatingSettings;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.LeaderCommandContext;
-import dev.drover.daemon.command.QueryThread;
+import dev.drover.daemon.command.PreviewLimit;
+import dev.drover.daemon.command.PreviewThreads;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.command.surveys.NodeSurvey;
 import dev.drover.daemon.command.surveys.ObservationSurvey;
@@ -45,7 +46,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -53,8 +53,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the checks for {@code cluster verify} and for changes of the configuration. They run on a
- * thread of their own, because operators can write checks that are slow or never end.
+ * Runs the checks for {@code cluster verify} and for changes of the configuration. They run on
+ * threads of their own, because operators can write checks that are slow or never end.
  */
 public final class VerificationHandler {
   /** Stands for the file in positions. */
@@ -65,6 +65,9 @@ public final class VerificationHandler {
 
   /** The same for checks that can, and for those whose own process has to load the rules first. */
   private static final Duration LONG_PREVIEW_TIMEOUT = Duration.ofSeconds(30);
+
+  /** The same for {@code cluster verify}, which is longer than the trial of own checks may take. */
+  private static final Duration VERIFY_TIMEOUT = Duration.ofSeconds(60);
 
   private static final int MAX_NEW_FINDINGS = 20;
 
@@ -122,10 +125,10 @@ public final class VerificationHandler {
   private final StoredConfiguration stored;
   private final ClusterRules rules;
   private final NodeSurvey survey;
-  private final QueryThread thread;
+  private final PreviewThreads threads;
 
   /** Waits for separate processes, so that other previews do not queue behind them. */
-  private final QueryThread isolatedThread;
+  private final PreviewThreads isolatedThread;
 
   private volatile @Nullable EndlessChecks endlessChecks;
 
@@ -143,8 +146,8 @@ public final class VerificationHandler {
     this.stored = stored;
     this.rules = rules;
     this.survey = survey;
-    this.thread = new QueryThread("checks", context);
-    this.isolatedThread = new QueryThread("own-checks", context);
+    this.threads = PreviewThreads.withSpare("checks", context);
+    this.isolatedThread = PreviewThreads.single("own-checks", context);
   }
 
   public void verify(VerifyConfiguration command, LeaderCommandContext request) {
@@ -158,9 +161,11 @@ public final class VerificationHandler {
         agent -> true,
         request,
         answers ->
-            threadFor(input)
+            threadsFor(input)
                 .answer(
+                    new PreviewLimit(VERIFY_TIMEOUT, context, request),
                     () -> report(command, input, checkFully(input, answers, suppressions)),
+                    lateChecks(VERIFY_TIMEOUT),
                     request.respond()));
   }
 
@@ -198,8 +203,13 @@ public final class VerificationHandler {
     return input.runsOwnChecks() && rules.loader().isolatesChecks(input.snapshot().rules());
   }
 
-  private QueryThread threadFor(Input input) {
-    return isIsolated(input) ? isolatedThread : thread;
+  private PreviewThreads threadsFor(Input input) {
+    return isIsolated(input) ? isolatedThread : threads;
+  }
+
+  private static CommandResponse lateChecks(Duration timeout) {
+    return CommandResponse.of(
+        CommandResponse.TIMED_OUT, "the checks take longer than " + timeout.toSeconds() + " s");
   }
 
   private Input currentInput(ClusterState state, boolean runsOwnChecks) {
@@ -289,8 +299,10 @@ public final class VerificationHandler {
             onAccepted.accept(answers);
             return;
           }
-          thread.answer(
+          threads.answer(
+              new PreviewLimit(LONG_PREVIEW_TIMEOUT, context, request),
               () -> judgeMistakes(file, after, mistakes.get()),
+              KnownHarms.rejectUnchecked(lateChecks(LONG_PREVIEW_TIMEOUT).text()),
               verdict -> {
                 if (verdict.succeeded()) {
                   onAccepted.accept(answers);
@@ -385,7 +397,7 @@ public final class VerificationHandler {
                     findAdded(current, changed, decision, answers), decision, guard, effect);
               };
           runWithTimeout(
-              changed, guard, checks, result -> request.respond(toPreview(result, guard, effect)));
+              changed, guard, checks, request, result -> request.respond(toPreview(result, guard, effect)));
         });
   }
 
@@ -393,27 +405,22 @@ public final class VerificationHandler {
       Input input,
       DangerGuard guard,
       Supplier<CommandResponse> checks,
+      LeaderCommandContext request,
       Consumer<CommandResponse> onFinished) {
     Duration timeout =
         guard.applies() || isIsolated(input) ? LONG_PREVIEW_TIMEOUT : PREVIEW_TIMEOUT;
-    CommandResponse late =
-        CommandResponse.of(
-            CommandResponse.TIMED_OUT, "the checks take longer than " + timeout.toSeconds() + " s");
+    CommandResponse late = lateChecks(timeout);
     Instant limitOfRules = context.monotonicClock().instant().plus(DecisionTimeLimit.DEFAULT);
-    AtomicBoolean isFinished = new AtomicBoolean();
     Consumer<CommandResponse> finish =
         response -> {
-          if (isFinished.compareAndSet(false, true)) {
-            // Checks also end with an error when the time limit of the rules aborts them.
-            boolean isAborted =
-                response.exitCode() == CommandResponse.INVALID
-                    && (areEndless(input.planner())
-                        || context.monotonicClock().instant().isAfter(limitOfRules));
-            onFinished.accept(isAborted ? late.withText(response.text()) : response);
-          }
+          // Checks also end with an error when the time limit of the rules aborts them.
+          boolean isAborted =
+              response.exitCode() == CommandResponse.INVALID
+                  && (areEndless(input.planner())
+                      || context.monotonicClock().instant().isAfter(limitOfRules));
+          onFinished.accept(isAborted ? late.withText(response.text()) : response);
         };
-    context.loop().schedule(timeout, () -> finish.accept(late));
-    threadFor(input).answer(() -> isFinished.get() ? late : checks.get(), finish);
+    threadsFor(input).answer(new PreviewLimit(timeout, context, request), checks, late, finish);
   }
 
   private boolean areEndless(TransitionPlanner planner) {

@@ -4,6 +4,7 @@ import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.LogEntryAppender;
+import dev.drover.daemon.command.PreviewThreads;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.command.agents.AgentAttributeHandler;
@@ -66,6 +67,7 @@ import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.CommandArguments;
 import dev.drover.protocol.MemberRequest;
+import dev.drover.protocol.MemberRequest.ClientLeft;
 import dev.drover.protocol.MemberRequest.CompileRules;
 import dev.drover.protocol.MemberRequest.CompileStoredRules;
 import dev.drover.protocol.MemberRequest.NodeQuestion;
@@ -118,6 +120,7 @@ final class CommandHandlers {
   final ExaminationHandler examinations;
   final AgentToolHandler agentTools;
   final AgentCatalogueHandler agentCatalogue;
+  final WaitingClients clients = new WaitingClients();
 
   CommandHandlers(CommandDependencies dependencies, ClusterObserver observer) {
     NodeContext context = dependencies.context();
@@ -141,24 +144,24 @@ final class CommandHandlers {
     explanations =
         new ExplanationHandler(
             context, replicatedState, rules, dependencies.failover(), queryThread);
-    QueryThread outageThread = new QueryThread("outages", context);
+    PreviewThreads outageThreads = PreviewThreads.withSpare("outages", context);
     forecasts =
-        new CommandForecasts(context, dependencies.readiness().reader(), stored, outageThread);
-    readiness = new ReadinessHandler(context, dependencies.readiness(), stored, outageThread);
+        new CommandForecasts(context, dependencies.readiness().reader(), stored, outageThreads);
+    readiness = new ReadinessHandler(context, dependencies.readiness(), stored, outageThreads);
     EndpointSurvey endpoints = new EndpointSurvey(survey, context.node());
     SwitchoverFinisher finisher =
         new SwitchoverFinisher(
             context, stored, rules, leadership, endpoints, dependencies.examinations());
     switchovers =
         new SwitchoverHandler(
-            context, dependencies.readiness().reader(), stored, outageThread, finisher, endpoints);
+            context, dependencies.readiness().reader(), stored, outageThreads, finisher, endpoints);
     RestartFinisher restartFinisher = new RestartFinisher(context, stored, leadership, finisher);
     restarts =
         new RestartHandler(
             context,
             dependencies.readiness().reader(),
             stored,
-            outageThread,
+            outageThreads,
             finisher,
             restartFinisher);
     migration = new MigrationHandler(dependencies, survey, stored, forecasts);
@@ -254,6 +257,9 @@ final class CommandHandlers {
       rulesUpdate.compile(rules.files(), respondWithProblem(respond));
     } else if (request instanceof CompileStoredRules rules) {
       rulesUpdate.compileStored(rules.files(), respondWithProblem(respond));
+    } else if (request instanceof ClientLeft notice) {
+      clients.clientLeft(notice);
+      respond.accept(CommandResponse.ok(""));
     } else if (request instanceof RecordDeviceTest test) {
       examinations.recordDeviceTest(test, respond);
     } else {

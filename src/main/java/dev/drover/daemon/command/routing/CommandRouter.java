@@ -19,6 +19,7 @@ import dev.drover.protocol.ArgumentBinding;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.CommandArguments;
+import dev.drover.protocol.MemberRequest.ClientLeft;
 import dev.drover.protocol.OperatorRequest.ConfirmPoweredOff;
 import dev.drover.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.protocol.OperatorRequest.ShowStatus;
@@ -31,6 +32,7 @@ import dev.drover.transport.peer.PeerRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +50,7 @@ public final class CommandRouter {
   private final NodeContext context;
   private final FailureDetector failureDetector;
   private final MessageSender messageSender;
+  private final NodeConnections connections;
   private final PendingRequests pendingRequests;
   private final LeadershipManager leadershipManager;
   private final ReplicatedState replicatedState;
@@ -59,6 +62,7 @@ public final class CommandRouter {
     this.failureDetector = failureDetector;
     this.context = dependencies.context();
     this.messageSender = dependencies.messaging().sender();
+    this.connections = dependencies.messaging().connections();
     this.pendingRequests = dependencies.messaging().pendingRequests();
     this.leadershipManager = dependencies.leadershipManager();
     this.replicatedState = dependencies.replicatedState();
@@ -73,29 +77,37 @@ public final class CommandRouter {
    */
   public void commandReceived(
       PeerIdentity from, @Nullable Connection connection, ClusterMessage.CommandRequest command) {
-    handle(
-        from,
-        connection == null ? Instant.EPOCH : connection.certificateTime(),
-        command,
+    if (connection == null) {
+      Consumer<CommandResponse> reply = response -> messageSender.send(from.name(), response);
+      handle(from, Instant.EPOCH, command, reply, new CompletableFuture<>());
+      return;
+    }
+    WaitingClients.Client client = handlers.clients.add(connection, command.requestId());
+    Consumer<CommandResponse> reply =
         response -> {
-          if (connection != null) {
-            NodeConnections.send(connection, response);
-          } else {
-            messageSender.send(from.name(), response);
-          }
-        });
+          handlers.clients.remove(client);
+          NodeConnections.send(connection, response);
+        };
+    handle(from, connection.certificateTime(), command, reply, client.disconnection());
+  }
+
+  /** Ends the previews whose response would be sent over a connection that has ended. */
+  public void connectionClosed() {
+    handlers.clients.retainConnected(connections::isOpen);
   }
 
   /**
    * Carries out a command if its sender may give it, and masks the response for that sender.
    *
    * @param certificateTime when the sender's certificate was created
+   * @param disconnection completes on any thread if the sender leaves before the response
    */
   public void handle(
       PeerIdentity from,
       Instant certificateTime,
       ClusterMessage.CommandRequest command,
-      Consumer<CommandResponse> reply) {
+      Consumer<CommandResponse> reply,
+      CompletableFuture<Void> disconnection) {
     Consumer<CommandResponse> respond =
         response -> {
           CommandResponse visible =
@@ -130,7 +142,8 @@ public final class CommandRouter {
             CommandPermissions.permittedVerb(from, command.command()),
             command.arguments(),
             certifiedAt),
-        respond);
+        respond,
+        disconnection);
   }
 
   /** Adds the list of nodes, so that the site files of operators follow it. */
@@ -178,7 +191,8 @@ public final class CommandRouter {
       Map<String, String> arguments, Consumer<CommandResponse> respond) {
     execute(
         new ClusterMessage.CommandRequest(0, context.node(), AgentToolHandler.VERB, arguments),
-        respond);
+        respond,
+        new CompletableFuture<>());
   }
 
   /** Answers a query of a resource agent on this node from the last replicated state. */
@@ -191,8 +205,11 @@ public final class CommandRouter {
     }
   }
 
-  private void execute(ClusterMessage.CommandRequest command, Consumer<CommandResponse> respond) {
-    Runnable proceed = () -> execute(command, respond, 0);
+  private void execute(
+      ClusterMessage.CommandRequest command,
+      Consumer<CommandResponse> respond,
+      CompletableFuture<Void> disconnection) {
+    Runnable proceed = () -> execute(command, respond, disconnection, 0);
     if (!command.command().equals(ConfirmPoweredOff.VERB)) {
       proceed.run();
       return;
@@ -207,9 +224,10 @@ public final class CommandRouter {
   private void execute(
       ClusterMessage.CommandRequest command,
       Consumer<CommandResponse> respond,
+      CompletableFuture<Void> disconnection,
       int finishedLeaderPolls) {
     try {
-      route(command, respond, finishedLeaderPolls);
+      route(command, respond, disconnection, finishedLeaderPolls);
     } catch (IllegalArgumentException invalid) {
       respond.accept(CommandResponse.invalid(String.valueOf(invalid.getMessage())));
     } catch (RuntimeException error) {
@@ -227,6 +245,7 @@ public final class CommandRouter {
   private void route(
       ClusterMessage.CommandRequest command,
       Consumer<CommandResponse> respond,
+      CompletableFuture<Void> disconnection,
       int finishedLeaderPolls) {
     if (command.command().equals(ConfirmPoweredOff.VERB)) {
       failureDetector.stopWaitingFor(readConfirmation(command).node());
@@ -236,7 +255,7 @@ public final class CommandRouter {
     if (known instanceof CommandTable.LocalCommand local) {
       local.handler().apply(handlers).accept(command, respond);
     } else if (activeLeader == null || needsNewLog(command)) {
-      routeToLeader(command, respond, finishedLeaderPolls);
+      routeToLeader(command, respond, disconnection, finishedLeaderPolls);
     } else if (known instanceof CommandTable.LeaderCommand forLeader) {
       LeaderCommandContext request =
           new LeaderCommandContext(
@@ -244,7 +263,8 @@ public final class CommandRouter {
               command.requester(),
               respond,
               () ->
-                  handlers.forecasts.checkBasis(command, activeLeader.clusterController().state()));
+                  handlers.forecasts.checkBasis(command, activeLeader.clusterController().state()),
+              disconnection);
       request.ifForecastHolds(() ->
           forLeader
               .handler()
@@ -264,6 +284,7 @@ public final class CommandRouter {
   private void routeToLeader(
       ClusterMessage.CommandRequest command,
       Consumer<CommandResponse> respond,
+      CompletableFuture<Void> disconnection,
       int finishedLeaderPolls) {
     CommandResponse confirmation =
         command.command().equals(ConfirmPoweredOff.VERB) ? confirmPoweredOff(command) : null;
@@ -277,7 +298,8 @@ public final class CommandRouter {
       // The sender repeats it. A forwarded copy could arrive after its later changes.
       respond.accept(CommandResponse.unavailable("`" + context.node() + "` is not the leader"));
     } else if (leader != null && !leader.equals(context.node())) {
-      forward(leader, command, respond);
+      long number = forward(leader, command, respond);
+      context.loop().whenComplete(disconnection, left -> withdraw(leader, number));
     } else if (command.command().equals(ShowStatus.VERB)) {
       showLastKnownStatus(command, respond);
     } else if (command.command().equals(ExplainSubject.VERB)
@@ -289,7 +311,7 @@ public final class CommandRouter {
       // Agents' requests are repeated by their sender, which knows whether they are still current.
       context
           .loop()
-          .schedule(LEADER_POLL_INTERVAL, () -> execute(command, respond, finishedLeaderPolls + 1));
+          .schedule(LEADER_POLL_INTERVAL, () -> execute(command, respond, disconnection, finishedLeaderPolls + 1));
     } else {
       respond.accept(
           CommandResponse.unavailable(
@@ -347,9 +369,18 @@ public final class CommandRouter {
     }
   }
 
-  private void forward(
+  /** A leader of 0.7.0 rejects the notice, and finishes its preview. */
+  private void withdraw(String leader, long number) {
+    if (pendingRequests.forget(number)) {
+      String node = context.node();
+      pendingRequests.send(leader, new ClientLeft(node, number).sentFor(node), response -> {});
+    }
+  }
+
+  /** Returns the number of the forwarded request. */
+  private long forward(
       String leader, ClusterMessage.CommandRequest command, Consumer<CommandResponse> respond) {
-    pendingRequests.send(
+    return pendingRequests.send(
         leader,
         command,
         response -> {
