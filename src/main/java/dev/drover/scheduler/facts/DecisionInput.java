@@ -142,6 +142,9 @@ public final class DecisionInput {
   }
 
   private final class ConfiguredValues implements LocationRuleContext.ResourceValues {
+    /** Its creation reads the whole configuration, and few decisions need it. */
+    private @Nullable AgentParameterResolver resolver;
+
     @Override
     public Map<String, String> meta(String resource) {
       return definitions.options(resource);
@@ -150,9 +153,13 @@ public final class DecisionInput {
     @Override
     public Map<String, String> parameters(String resource, String nodeId) {
       PrimitiveDefinition primitive = definitions.primitives().get(resource);
-      return primitive == null
-          ? Map.of()
-          : DecisionInput.this.parameters().resolve(primitive, nodeId);
+      if (primitive == null) {
+        return Map.of();
+      }
+      if (resolver == null) {
+        resolver = DecisionInput.this.parameters();
+      }
+      return resolver.resolve(primitive, nodeId);
     }
   }
 
