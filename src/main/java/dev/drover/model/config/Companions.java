@@ -2,11 +2,11 @@ package dev.drover.model.config;
 
 import dev.drover.model.ResourceKind;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -21,8 +21,17 @@ final class Companions {
 
   private final Set<String> companions = new HashSet<>();
 
+  private final Map<String, List<String>> resourcesByTemplate;
+
+  /** The outermost resources that no colocation has added yet, by the names of all their parts. */
+  private final Map<String, ResourceConfig> remaining = new HashMap<>();
+
   private Companions(Configuration configuration) {
     this.configuration = configuration;
+    this.resourcesByTemplate = configuration.resourcesByTemplate();
+    for (ResourceConfig outermost : configuration.resources()) {
+      namesIn(outermost).forEach(name -> remaining.put(name, outermost));
+    }
   }
 
   /** Returns the names of such resources and of their members. */
@@ -73,23 +82,26 @@ final class Companions {
             && expand(Stream.concat(Stream.ofNullable(colocation.primary()), inSets.stream()))
                 .anyMatch(name -> anchors.contains(name) || companions.contains(name));
     if (canMoveAnchor) {
-      Set<String> dependents =
-          expand(Stream.concat(Stream.ofNullable(colocation.dependent()), inSets.stream()))
-              .filter(name -> !anchors.contains(name))
-              .collect(Collectors.toSet());
-      configuration.resources().stream()
-          .filter(outermost -> namesIn(outermost).anyMatch(dependents::contains))
-          .flatMap(Companions::namesIn)
-          .forEach(companions::add);
+      expand(Stream.concat(Stream.ofNullable(colocation.dependent()), inSets.stream()))
+          .filter(name -> !anchors.contains(name))
+          .forEach(this::addOutermost);
+    }
+  }
+
+  private void addOutermost(String part) {
+    ResourceConfig outermost = remaining.get(part);
+    if (outermost != null) {
+      List<String> names = namesIn(outermost).toList();
+      companions.addAll(names);
+      names.forEach(remaining::remove);
     }
   }
 
   /** Replaces tags and templates by their resources. */
   private Stream<String> expand(Stream<String> names) {
-    Map<String, List<String>> templates = configuration.resourcesByTemplate();
     return names
         .flatMap(name -> configuration.tags().getOrDefault(name, List.of(name)).stream())
-        .flatMap(name -> templates.getOrDefault(name, List.of(name)).stream());
+        .flatMap(name -> resourcesByTemplate.getOrDefault(name, List.of(name)).stream());
   }
 
   private static Stream<String> namesIn(ResourceConfig resource) {
