@@ -319,7 +319,8 @@ final class ActiveTransition {
   }
 
   private boolean isWithinLimits(Action action, OperationTracker operationTracker) {
-    return operationTracker.isRunning(action)
+    return !limits.applyTo(action)
+        || operationTracker.isRunning(action)
         || isOfConnection(action)
         || limits.allows(action, operationTracker.runningOperations());
   }

@@ -28,6 +28,18 @@ public final class ConcurrencyLimits {
     }
   }
 
+  /** Whether any running operations could keep an action from starting. */
+  public boolean applyTo(Action action) {
+    return executionPolicy.lastTasks().contains(action.task())
+        || isLimited(ExecutionLimitKind.ACTIONS)
+        || isLimited(ExecutionLimitKind.ACTIONS_ON_NODE)
+        || action.task().isMigration();
+  }
+
+  private boolean isLimited(ExecutionLimitKind limitKind) {
+    return executionPolicy.limit(limitKind) != Integer.MAX_VALUE;
+  }
+
   /** Whether an action may start in addition to the running operations. */
   public boolean allows(Action action, Collection<RunningOperation> runningOperations) {
     RunningOperation next = RunningOperation.of(action);
@@ -53,9 +65,8 @@ public final class ConcurrencyLimits {
       ExecutionLimitKind limitKind,
       Collection<RunningOperation> runningOperations,
       Predicate<RunningOperation> isCounted) {
-    int limit = executionPolicy.limit(limitKind);
-    return limit == Integer.MAX_VALUE
-        || runningOperations.stream().filter(isCounted).count() < limit;
+    return !isLimited(limitKind)
+        || runningOperations.stream().filter(isCounted).count() < executionPolicy.limit(limitKind);
   }
 
   private static boolean isMigration(RunningOperation running) {

@@ -14,6 +14,7 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.signer.DataDirectory;
 import dev.drover.model.status.FormerSettings;
+import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OcfExitCode;
@@ -43,6 +44,7 @@ public final class PlannedAgentCallBuilder {
 
   private final DecisionInput decisionInput;
   private final AgentParameterResolver parameters;
+  private final Map<String, ReplacedAgents> replacedAgentsByNode = new HashMap<>();
 
   /**
    * Creates a builder for one decision.
@@ -150,14 +152,15 @@ public final class PlannedAgentCallBuilder {
   }
 
   /** Returns the time that a task had before the resource got another agent; 0 if it has not. */
-  private static long timeoutOfReplacedAgent(
+  private long timeoutOfReplacedAgent(
       PrimitiveDefinition primitive, TaskName task, NodeTable.NodeEntry node) {
-    if (!task.isStopOrDemote() || node.report() == null) {
+    NodeState report = node.report();
+    if (!task.isStopOrDemote() || report == null) {
       return 0;
     }
-    return node.report().history().stream()
-        .filter(history -> !primitive.agent().equals(history.agent()))
-        .filter(history -> history.primitive().equals(primitive.name()))
+    return replacedAgentsByNode
+        .computeIfAbsent(node.id(), id -> new ReplacedAgents(report.history()))
+        .historiesOf(primitive)
         .map(history ->
             FormerSettings.of(history).optionsOf(task).getOrDefault(OperationOptions.TIMEOUT, "0"))
         .mapToLong(DurationParser::parseMillisOrZero)

@@ -26,8 +26,12 @@ final class InstanceDistribution {
   private final CloneOptions options;
   private final int[] instanceCounts;
 
-  /** One instance that a node could run. */
-  private record Slot(TargetNode node, NodeRanking ranking, boolean isPresent) {
+  /**
+   * One instance that a node could run.
+   *
+   * @param position that of the instance in the {@link #order}
+   */
+  private record Slot(TargetNode node, NodeRanking ranking, int position, boolean isPresent) {
     int rank() {
       return ranking.rank(node);
     }
@@ -172,12 +176,13 @@ final class InstanceDistribution {
     Map<TargetNode, Deque<Slot>> present = new HashMap<>();
     Map<TargetNode, Slot> vacant = new HashMap<>();
     int wanted = 0;
-    for (NodeRanking ranking : rankings) {
+    for (int position = 0; position < rankings.size(); position++) {
+      NodeRanking ranking = rankings.get(position);
       TargetNode home = presentNode(ranking.resource);
       List<TargetNode> possible = input.nodes().stream().filter(ranking::canRunOn).toList();
       wanted += possible.isEmpty() ? 0 : 1;
       for (TargetNode node : possible) {
-        Slot place = new Slot(node, ranking, node == home);
+        Slot place = new Slot(node, ranking, position, node == home);
         if (place.isPresent()) {
           present.computeIfAbsent(node, first -> new ArrayDeque<>()).add(place);
         } else {
@@ -192,10 +197,10 @@ final class InstanceDistribution {
       for (TargetNode node : input.nodes()) {
         if (counts[node.index] < options.nodeMax()) {
           Deque<Slot> active = present.get(node);
-          best = better(best, active == null ? null : active.peek(), counts, rankings);
+          best = better(best, active == null ? null : active.peek(), counts);
           // An anonymous instance never displaces another one.
           if (active == null || active.isEmpty() || options.globallyUnique()) {
-            best = better(best, vacant.get(node), counts, rankings);
+            best = better(best, vacant.get(node), counts);
           }
         }
       }
@@ -212,8 +217,7 @@ final class InstanceDistribution {
   }
 
   /** Prefers the higher score, then an even spread, then an instance that need not move. */
-  private static @Nullable Slot better(
-      @Nullable Slot one, @Nullable Slot other, int[] counts, List<NodeRanking> order) {
+  private static @Nullable Slot better(@Nullable Slot one, @Nullable Slot other, int[] counts) {
     if (one == null || other == null) {
       return one == null ? other : one;
     }
@@ -221,7 +225,7 @@ final class InstanceDistribution {
         Comparator.comparingInt(Slot::rank)
             .thenComparingInt(place -> -counts[place.node().index])
             .thenComparing(Slot::isPresent)
-            .thenComparingInt(place -> place.isPresent() ? -order.indexOf(place.ranking()) : 0);
+            .thenComparingInt(place -> place.isPresent() ? -place.position() : 0);
     return preference.compare(other, one) > 0 ? other : one;
   }
 

@@ -9,8 +9,10 @@ import dev.drover.scheduler.placement.search.Place;
 import dev.drover.scheduler.placement.search.Primitive;
 import dev.drover.scheduler.placement.search.TryBudget;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -40,11 +42,11 @@ final class PlacementReview {
   /** Returns whether a pass may have missed a goal. Most decisions end with this quick test. */
   static boolean isNeeded(PlacementInput input) {
     for (ScoredResource root : input.roots()) {
-      if (lacksPromotion(root)) {
+      if (lacksPromotion(root) || lacksNode(input, root)) {
         return true;
       }
       for (ScoredResource primitive : root.primitives()) {
-        if (leavesAllowedPlace(input, primitive) || lacksNode(input, primitive, root)) {
+        if (leavesAllowedPlace(input, primitive)) {
           return true;
         }
       }
@@ -95,19 +97,36 @@ final class PlacementReview {
         && AllowedPlaces.isAllowed(input, primitive, present);
   }
 
-  private static boolean lacksNode(
-      PlacementInput input, ScoredResource primitive, ScoredResource root) {
-    if (primitive.node != null || primitive.isHeld()) {
+  private static boolean lacksNode(PlacementInput input, ScoredResource root) {
+    List<ScoredResource> unplaced =
+        root.primitives().stream().filter(each -> each.node == null && !each.isHeld()).toList();
+    if (unplaced.isEmpty()) {
       return false;
     }
-    CloneOptions options = root.resource.cloneOptions();
-    List<TargetNode> nodes = new ArrayList<>(input.nodes());
-    if (options != null && options.nodeMax() == 1) {
-      root.primitives().stream()
-          .filter(other -> other.resource.baseName().equals(primitive.resource.baseName()))
-          .forEach(other -> nodes.remove(other.node));
+    Map<String, Set<TargetNode>> fullNodes = findFullNodes(root);
+    for (ScoredResource primitive : unplaced) {
+      Set<TargetNode> full = fullNodes.getOrDefault(primitive.resource.baseName(), Set.of());
+      for (TargetNode node : input.nodes()) {
+        if (!full.contains(node) && AllowedPlaces.isAllowed(input, primitive, node)) {
+          return true;
+        }
+      }
     }
-    return nodes.stream().anyMatch(node -> AllowedPlaces.isAllowed(input, primitive, node));
+    return false;
+  }
+
+  /** Returns the nodes that have the only instance they may have, by the name of its primitive. */
+  private static Map<String, Set<TargetNode>> findFullNodes(ScoredResource root) {
+    CloneOptions options = root.resource.cloneOptions();
+    Map<String, Set<TargetNode>> nodes = new HashMap<>();
+    if (options != null && options.nodeMax() == 1) {
+      for (ScoredResource each : root.primitives()) {
+        if (each.node != null) {
+          nodes.computeIfAbsent(each.resource.baseName(), name -> new HashSet<>()).add(each.node);
+        }
+      }
+    }
+    return nodes;
   }
 
   /** Corrects the placement, and returns the primitives for which the tries did not suffice. */

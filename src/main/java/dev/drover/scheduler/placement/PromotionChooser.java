@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -104,7 +105,7 @@ final class PromotionChooser {
     if (ranked.stream().anyMatch(PromotionChooser::keepsRole)) {
       overtaken.keySet().forEach(PromotionChooser::defer);
     }
-    ranked.forEach(each -> addNeedsOfOthers(each, ranked));
+    ranked.subList(0, positionOfLastPromoted(ranked)).forEach(PromotionChooser::addNeedsOfOthers);
     clone.isDecided = true;
     return ranked;
   }
@@ -123,14 +124,18 @@ final class PromotionChooser {
     ranked.instance().primitives().forEach(primitive -> primitive.isPromotionDeferred = true);
   }
 
-  /** Bans an instance that would have been promoted, had the search not chosen another. */
-  private static void addNeedsOfOthers(RankedInstance one, List<RankedInstance> ranked) {
+  /** Returns 0 if none is promoted. */
+  private static int positionOfLastPromoted(List<RankedInstance> ranked) {
+    return IntStream.range(0, ranked.size())
+        .filter(position -> ranked.get(position).first().role == Role.PROMOTED)
+        .max()
+        .orElse(0);
+  }
+
+  /** Bans an instance that would have been promoted, had the search not chosen a worse one. */
+  private static void addNeedsOfOthers(RankedInstance one) {
     Prescription prescription = one.first().prescription;
-    List<RankedInstance> worse = ranked.subList(ranked.indexOf(one) + 1, ranked.size());
-    if (prescription != null
-        && !prescription.place().isPromoted()
-        && mayBePromoted(one)
-        && worse.stream().anyMatch(other -> other.first().role == Role.PROMOTED)) {
+    if (prescription != null && !prescription.place().isPromoted() && mayBePromoted(one)) {
       prescription
           .obstacles()
           .apply(new Place(one.node().index, true))

@@ -6,12 +6,14 @@ import dev.drover.model.fact.LimitedReadiness;
 import dev.drover.model.fact.Readiness;
 import dev.drover.scheduler.placement.PromotionChooser.RankedInstance;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Lets instances that are ready for the promoted role overtake those with better scores. */
 final class ReadinessOrder {
@@ -25,15 +27,12 @@ final class ReadinessOrder {
    */
   static Map<RankedInstance, HasReason> apply(List<RankedInstance> ranked) {
     Map<RankedInstance, HasReason> overtaken = new LinkedHashMap<>();
+    Predicate<RankedInstance> mayGiveWay = findWhoMayGiveWay(ranked);
     List<RankedInstance> remaining = new ArrayList<>(ranked);
     ranked.clear();
     while (!remaining.isEmpty()) {
       RankedInstance first = remaining.get(0);
-      RankedInstance next =
-          remaining.stream()
-              .filter(other -> findCause(first, other).isPresent())
-              .min(Comparator.comparing(ReadinessOrder::readinessOf))
-              .orElse(first);
+      RankedInstance next = mayGiveWay.test(first) ? findNext(first, remaining) : first;
       for (RankedInstance passed : remaining.subList(0, remaining.indexOf(next))) {
         findCause(passed, next).ifPresent(cause -> overtaken.putIfAbsent(passed, cause));
       }
@@ -41,6 +40,27 @@ final class ReadinessOrder {
       ranked.add(next);
     }
     return overtaken;
+  }
+
+  /** Returns a quick test that spares most instances a comparison with all others. */
+  private static Predicate<RankedInstance> findWhoMayGiveWay(List<RankedInstance> ranked) {
+    List<RankedInstance> rivals = ranked.stream().filter(ReadinessOrder::mayOvertake).toList();
+    if (rivals.isEmpty()) {
+      return instance -> false;
+    }
+    Readiness best = Collections.min(rivals.stream().map(ReadinessOrder::readinessOf).toList());
+    boolean isAnyPromoted = rivals.stream().anyMatch(ReadinessOrder::isPromoted);
+    return instance ->
+        PromotionChooser.mayBePromoted(instance)
+            && (best.compareTo(readinessOf(instance)) < 0
+                || (isAnyPromoted && hasToStart(instance)));
+  }
+
+  private static RankedInstance findNext(RankedInstance first, List<RankedInstance> remaining) {
+    return remaining.stream()
+        .filter(other -> findCause(first, other).isPresent())
+        .min(Comparator.comparing(ReadinessOrder::readinessOf))
+        .orElse(first);
   }
 
   /** Returns why an instance gives way to another one; empty if it does not. */

@@ -102,7 +102,7 @@ final class Backtracking {
       budget = whole.reserve(TRIES_FOR_FEWER_MOVES);
       searchFewerMoves(isFound ? movesOfSolution : order.size() + 1);
     }
-    order.forEach(primitive -> primitive.isOpen = false);
+    order.forEach(primitive -> primitive.setOpen(false));
     layout.restore(solution == null ? before : solution);
     if (solution != null) {
       return Result.FOUND;
@@ -184,7 +184,7 @@ final class Backtracking {
     expectedRoom.release(primitive.place, primitive.demand());
     expectedRoom.take(primitive.home, primitive.demand());
     layout.put(primitive, Place.NONE);
-    primitive.isOpen = true;
+    primitive.setOpen(true);
     addRequiredRoom(primitive, 1);
   }
 
@@ -192,7 +192,7 @@ final class Backtracking {
     expectedRoom.release(primitive.home, primitive.demand());
     expectedRoom.take(place, primitive.demand());
     layout.put(primitive, place);
-    primitive.isOpen = false;
+    primitive.setOpen(false);
     addRequiredRoom(primitive, -1);
   }
 

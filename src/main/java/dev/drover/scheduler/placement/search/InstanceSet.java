@@ -1,7 +1,9 @@
 package dev.drover.scheduler.placement.search;
 
 import dev.drover.scheduler.placement.search.Relation.Roles;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -16,10 +18,29 @@ final class InstanceSet {
   /** How many members the goals that are kept so far need in the role. */
   int required;
 
+  /** The number of open members. */
+  private int open;
+
+  /** The number of other members that have the role. */
+  private int withRole;
+
+  private final Map<Integer, Integer> withRoleByNode = new HashMap<>();
+
   InstanceSet(List<Primitive> members, Roles roles, SearchProblem.Limits limits) {
     this.members = members;
     this.roles = roles;
     this.limits = limits;
+    members.forEach(member -> addToCounts(member, 1));
+  }
+
+  /** Adds a member to the counts, or subtracts it before it changes. */
+  void addToCounts(Primitive member, int sign) {
+    if (member.isOpen) {
+      open += sign;
+    } else if (roles.include(member.place)) {
+      withRole += sign;
+      withRoleByNode.merge(member.place.node(), sign, Integer::sum);
+    }
   }
 
   Primitive first() {
@@ -39,19 +60,7 @@ final class InstanceSet {
 
   /** Returns whether the limits hold after a member has got a place, and enough members remain. */
   boolean canHold(Place latest) {
-    int open = 0;
-    int withRole = 0;
-    int onNode = 0;
-    for (Primitive member : members) {
-      if (member.isOpen) {
-        open++;
-      } else if (roles.include(member.place)) {
-        withRole++;
-        if (member.place.node() == latest.node()) {
-          onNode++;
-        }
-      }
-    }
+    int onNode = withRoleByNode.getOrDefault(latest.node(), 0);
     boolean exceedsLimit = withRole > limits.total() || onNode > limits.perNode();
     return withRole + open >= required && !(exceedsLimit && roles.include(latest));
   }

@@ -28,7 +28,7 @@ final class Layout {
 
   void put(Primitive primitive, Place place) {
     room.release(primitive.place, primitive.demand());
-    primitive.place = place;
+    primitive.moveTo(place);
     room.take(place, primitive.demand());
   }
 

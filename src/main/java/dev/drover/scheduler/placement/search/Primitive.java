@@ -56,9 +56,10 @@ public final class Primitive {
   /** The place that the scores have led to. */
   Place proposed;
 
+  /** Only {@link #moveTo} changes it. */
   Place place = Place.NONE;
 
-  /** Whether {@link Backtracking} has yet to choose one of the {@link #options}. */
+  /** Whether {@link Backtracking} has yet to choose one of the {@link #options}; see {@link #setOpen}. */
   boolean isOpen;
 
   List<Place> options = List.of();
@@ -80,6 +81,24 @@ public final class Primitive {
 
   public Place place() {
     return place;
+  }
+
+  void moveTo(Place newPlace) {
+    countInSets(-1);
+    place = newPlace;
+    countInSets(1);
+  }
+
+  void setOpen(boolean open) {
+    countInSets(-1);
+    isOpen = open;
+    countInSets(1);
+  }
+
+  private void countInSets(int sign) {
+    for (InstanceSet set : sets) {
+      set.addToCounts(this, sign);
+    }
   }
 
   public boolean isFixed() {

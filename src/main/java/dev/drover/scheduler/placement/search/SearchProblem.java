@@ -7,9 +7,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Collects the primitives of a decision and their constraints. */
 public final class SearchProblem {
@@ -35,7 +37,7 @@ public final class SearchProblem {
    */
   public Primitive add(Primitive.Description description, Place proposed, boolean isFixed) {
     Primitive primitive = new Primitive(description, proposed, isFixed);
-    primitive.place = proposed;
+    primitive.moveTo(proposed);
     primitives.add(primitive);
     return primitive;
   }
@@ -118,10 +120,11 @@ public final class SearchProblem {
 
   private static void markPart(List<Primitive> seeds, Map<Primitive, Primitive> firstOfPart) {
     Deque<Primitive> toVisit = new ArrayDeque<>(seeds);
+    Set<InstanceSet> visitedSets = new HashSet<>();
     while (!toVisit.isEmpty()) {
       Primitive primitive = toVisit.remove();
       if (firstOfPart.putIfAbsent(primitive, seeds.get(0)) == null) {
-        primitive.sets.forEach(set -> toVisit.addAll(set.members));
+        primitive.sets.stream().filter(visitedSets::add).forEach(set -> toVisit.addAll(set.members));
         primitive.needs.forEach(relation -> toVisit.addAll(relation.primaries));
         primitive.neededBy.forEach(relation -> toVisit.add(relation.dependent));
       }
