@@ -19,6 +19,8 @@ QUIET_SHARE = 0.05  # of one core, for each daemon
 class Cluster:
     """Members with one resource."""
 
+    init_options = ()
+
     def __init__(self, release, work, size, port):
         self.release, self.work, self.port = release, work, port
         self.nodes = [f"node{number + 1}" for number in range(size)]
@@ -34,10 +36,11 @@ class Cluster:
 
     def start(self):
         members = (f"--member={node}=127.0.0.1:{self.port + number}" for number, node in enumerate(self.nodes))
-        self.drover("cluster", "init", "--cluster=bench", *members, f"--replication-port={self.port + PORTS_PER_KIND}", "--data=data")
+        self.drover("cluster", "init", "--cluster=bench", *members, f"--replication-port={self.port + PORTS_PER_KIND}", "--data=data",
+                    *self.init_options)
         for number, node in enumerate(self.nodes):
             site = self.work / "bench" / node / "site.yaml"
-            site.write_text(f'{site.read_text()}metrics: {{address: "127.0.0.1:{self.port + 2 * PORTS_PER_KIND + number}"}}\n')
+            site.write_text(f'{self.edit_site(site.read_text())}metrics: {{address: "127.0.0.1:{self.port + 2 * PORTS_PER_KIND + number}"}}\n')
             with (self.work / f"{node}.log").open("w") as log:
                 self.daemons.append(subprocess.Popen([self.release.drover, "daemon"], env=self.environment(node), stdout=log, stderr=log))
         self.await_condition("has no leader", lambda: " leads" in self.logs(), 0.2)
@@ -45,6 +48,9 @@ class Cluster:
         (self.work / "cluster.yaml").write_text(self.configuration())
         self.drover("config", "apply", "--force", "--wait=1min", "cluster.yaml")
         self.await_quiet()
+
+    def edit_site(self, text):
+        return text
 
     def configuration(self):
         text = (f"nodes: [{', '.join(self.nodes)}]\noptions: {{fencing-enabled: false}}\n"
@@ -82,13 +88,13 @@ class Cluster:
 
 
 @contextlib.contextmanager
-def clusters(releases, size):
+def clusters(releases, size, create=Cluster):
     """Starts a cluster of each release, one after the other, and yields them by the release's name."""
     with contextlib.ExitStack() as cleanup:
         running = {}
         for number, release in enumerate(releases):
             work = Path(cleanup.enter_context(tempfile.TemporaryDirectory()))
-            cluster = running[release.name] = Cluster(release, work, size, PORT + number * PORTS_PER_CLUSTER)
+            cluster = running[release.name] = create(release, work, size, PORT + number * PORTS_PER_CLUSTER)
             cleanup.callback(cluster.stop)
             cluster.start()
         yield running
