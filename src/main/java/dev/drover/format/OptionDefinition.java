@@ -125,6 +125,10 @@ public record OptionDefinition(
       return valueOf(label.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 
+    public boolean isDuration() {
+      return this == DURATION || this == SIGNED_DURATION;
+    }
+
     /** Returns whether a value has the form of this type. */
     public boolean accepts(String value) {
       return pattern.matcher(value).matches()

@@ -61,11 +61,11 @@ public record CheckMistake(String key, String found, String expected) {
     return switch (key) {
       case "http" -> findUnmetExpectationOfUrl(value);
       case "tcp" -> CheckEndpoint.parseAddress(value).isPresent() ? null : "HOST:PORT";
-      case "startup" -> isDuration ? null : "a duration such as 2min";
+      case "startup" -> isDuration ? null : DurationLimit.addTo("a duration such as 2min", value);
       case "interval", "timeout", "advances-within", "publish-interval", "slot-length" ->
           isDuration && DurationParser.parseMillisOrZero(value) >= 100
               ? null
-              : "a duration of at least 100ms, such as 500ms or 2s";
+              : DurationLimit.addTo("a duration of at least 100ms, such as 500ms or 2s", value);
       case "failures", "passes" ->
           value.matches("[1-9]\\d{0,3}") ? null : "an integer from 1 to 9999";
       case CheckConfig.MAX_BEHIND -> findUnmetExpectationOfLag(check, value);

@@ -52,11 +52,15 @@ public record OptionMistake(String found, String expected, @Nullable String sugg
 
   /** Describes a value that an option does not accept. */
   public static OptionMistake ofValue(OptionDefinition option, String value) {
+    String expected = option.expectation() + " for " + option.name();
+    if (option.type().isDuration() && DurationLimit.isExceededBy(value)) {
+      return new OptionMistake(value, DurationLimit.addTo(expected, value), null);
+    }
     Optional<String> normalized =
         isOnlyBegun(option, value) ? Optional.empty() : option.normalize(value);
     return new OptionMistake(
         value,
-        option.expectation() + " for " + option.name(),
+        expected,
         normalized.isPresent()
             ? SpellingSuggestion.didYouMean(normalized.get())
             : SpellingSuggestion.hint(value, option.values()));

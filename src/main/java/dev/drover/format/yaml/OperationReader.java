@@ -6,6 +6,7 @@ import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.OptionDefinition.OptionType;
 import dev.drover.format.Prose;
 import dev.drover.format.configuration.ConfigurationBuilder;
+import dev.drover.format.configuration.DurationLimit;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.CompoundDuration;
 import dev.drover.model.DurationParser;
@@ -161,7 +162,7 @@ public final class OperationReader {
     if (OptionType.DURATION.wasAccepted(interval)) {
       problems.addUnlessStored(position, interval, expected, null);
     } else if (!OptionType.DURATION.accepts(interval)) {
-      problems.add(position, written, expected);
+      problems.add(position, written, DurationLimit.addTo(expected, written));
     }
     return interval;
   }

@@ -3,7 +3,6 @@ package dev.drover.format.yaml;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
-import dev.drover.format.OptionDefinition.OptionType;
 import dev.drover.format.configuration.OptionMistake;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.CompoundDuration;
@@ -151,9 +150,7 @@ public final class SettingReader {
   /** Returns the value of an option, with durations in their simple form, and checks it. */
   String readValue(OptionDefinition option, String written, TextPosition position) {
     boolean hasDurations =
-        option.type() == OptionType.DURATION
-            || option.type() == OptionType.SIGNED_DURATION
-            || option.name().equals(DELAY_BY_NODE);
+        option.type().isDuration() || option.name().equals(DELAY_BY_NODE);
     String value = hasDurations ? CompoundDuration.simplifyValues(written) : written;
     checkValue(option, option.accepts(value) ? value : written, position);
     return value;

@@ -73,6 +73,11 @@ public record CheckConfig(String name, Map<String, String> settings) {
   /** The key that takes a check out of the monitor: {@code readiness} or {@code status}. */
   public static final String AFFECTS = CheckOptions.AFFECTS;
 
+  /** The keys whose values are durations. */
+  public static final List<String> TIME_KEYS =
+      List.of(
+          "interval", "timeout", "startup", "advances-within", "publish-interval", "slot-length");
+
   private static final List<String> RUN_KEYS =
       List.of("interval", "timeout", "startup", "failures", "passes", "role", AFFECTS);
   private static final List<String> VALUE_KEYS =

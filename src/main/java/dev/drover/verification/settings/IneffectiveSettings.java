@@ -64,6 +64,7 @@ public final class IneffectiveSettings {
             settings().flatMap(setting -> check(setting).stream()),
             places.stream().flatMap(place -> OptionUseCheck.checkPacemakerOptions(place).stream()),
             places.stream().flatMap(HiddenValueCheck::check),
+            places.stream().flatMap(place -> DurationCheck.checkInterval(place).stream()),
             new ConditionCheck(state).check(places),
             new ConstraintCheck(state).check(),
             FencingLevelCheck.check(state, now),
@@ -109,7 +110,9 @@ public final class IneffectiveSettings {
             ? names.check(setting).or(() -> ParameterCheck.check(setting, referenced))
             : uses.check(setting, option)
                 .or(() -> values.check(setting))
-                .or(() -> OptionValueCheck.checkLength(setting, option));
-    return finding.or(() -> ParameterCheck.checkSecretFile(setting));
+                .or(() -> DurationCheck.checkOption(setting, option));
+    return finding
+        .or(() -> ParameterCheck.checkSecretFile(setting))
+        .or(() -> DurationCheck.checkTimeOfHealthCheck(setting));
   }
 }

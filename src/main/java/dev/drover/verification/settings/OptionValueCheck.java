@@ -1,7 +1,5 @@
 package dev.drover.verification.settings;
 
-import dev.drover.format.OptionDefinition;
-import dev.drover.format.OptionDefinition.OptionType;
 import dev.drover.format.configuration.CheckMistake;
 import dev.drover.model.AgentId;
 import dev.drover.model.DurationParser;
@@ -76,23 +74,6 @@ final class OptionValueCheck {
               "use `stop`, and let a watchdog reset a node that is cut off; see docs/fencing.md"));
     }
     return Optional.empty();
-  }
-
-  /** Reports a duration that is longer than any that the cluster keeps. */
-  static Optional<Finding> checkLength(PlacedSetting setting, OptionDefinition option) {
-    boolean isDuration =
-        option.type() == OptionType.DURATION || option.type() == OptionType.SIGNED_DURATION;
-    return DurationParser.parse(setting.value())
-        .filter(length -> isDuration && length.compareTo(DurationParser.MAXIMUM) > 0)
-        .map(length ->
-            setting.misleads(
-                "`%s: %s` is cut to the longest possible duration, which is %d days and %d hours"
-                    .formatted(
-                        setting.name(),
-                        setting.value(),
-                        DurationParser.MAXIMUM.toDays(),
-                        DurationParser.MAXIMUM.toHoursPart()),
-                "set at most %dh".formatted(DurationParser.MAXIMUM.toHours())));
   }
 
   private static Optional<Finding> checkRecheckInterval(PlacedSetting setting) {
