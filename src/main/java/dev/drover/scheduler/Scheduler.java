@@ -1,6 +1,7 @@
 package dev.drover.scheduler;
 
 import dev.drover.model.fact.DeferredDisplacement;
+import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
@@ -161,10 +162,14 @@ public final class Scheduler {
 
   /** Adds the checks and the explanation, which run the rules again when they are asked. */
   Decision addReports(Decision decision, ClusterState state, Instant now) {
-    CheckRunner checks =
-        new CheckRunner(
-            rules, reported -> factsForChecks(state, now, reported), () -> reviewRules(state, now));
-    return explainer.addTo(decision.withChecks(checks), state, new TracerAtTime(this, now));
+    return explainer.addTo(
+        decision.withChecks(checksOf(state, now)), state, new TracerAtTime(this, now));
+  }
+
+  /** Returns the checks of a decision. They make it themselves when they run. */
+  public ConfigurationChecks checksOf(ClusterState state, Instant now) {
+    return new CheckRunner(
+        rules, reported -> factsForChecks(state, now, reported), () -> reviewRules(state, now));
   }
 
   /** Decides, and returns all facts of that decision with those that only checks know. */

@@ -57,7 +57,17 @@ public record Verification(
       Instant now,
       Observations observations,
       List<Suppression> further) {
-    ConfigurationChecks.Result result = decision.checks().run(observations.facts());
+    return of(decision.checks(), state, now, observations, further);
+  }
+
+  /** Does the same for a caller that does not need the decision. */
+  public static Verification of(
+      ConfigurationChecks ofDecision,
+      ClusterState state,
+      Instant now,
+      Observations observations,
+      List<Suppression> further) {
+    ConfigurationChecks.Result result = ofDecision.run(observations.facts());
     List<Suppression> suppressions = new ArrayList<>(Suppression.allOf(state.configuration(), now));
     suppressions.addAll(further);
     Set<String> checks = new TreeSet<>(result.checks());
@@ -69,7 +79,7 @@ public record Verification(
             IneffectiveSettings.PROTECTION_ABSENT));
     IneffectiveSettings settings =
         new IneffectiveSettings(
-            state, now, decision.checks()::isIgnoredByRules, observations.voters());
+            state, now, ofDecision::isIgnoredByRules, observations.voters());
     List<Finding> found = combine(result.findings(), settings.findAll());
     List<Finding> all = new ArrayList<>(found);
     for (Suppression suppression : suppressions) {

@@ -1,6 +1,7 @@
 package dev.drover.cli.configuration;
 
 import dev.drover.change.ClusterBackup;
+import dev.drover.change.ClusterLimits;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.change.ConfigurationTextReader;
@@ -112,6 +113,8 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
             ? text.readState(mistake -> mistakes.add(mistake.toString()))
             : ClusterFileReader.readNew(
                 text.text(), text.name(), mistake -> mistakes.add(mistake.toString()));
+    ClusterLimits.findExcesses(state.configuration())
+        .forEach(excess -> mistakes.add(text.name() + ": " + excess));
     Supplier<Scheduler> scheduler = loadRules();
     Observations observations =
         LocalObservations.collect(state.configuration(), LocalAgents.inUsualFolders());
@@ -179,11 +182,12 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
       Observations observations,
       List<Suppression> suppressions) {
     Instant now = FileStore.timeOf(state);
-    Supplier<Verification> verification =
-        () -> Verification.of(scheduler.decide(state, now), state, now, observations, suppressions);
-    return scheduler.hasOwnRules()
-        ? DecisionTimeLimit.decideOffline(verification)
-        : verification.get();
+    if (!scheduler.hasOwnRules()) {
+      return Verification.of(scheduler.checksOf(state, now), state, now, observations, suppressions);
+    }
+    // Rules without any check must show their failures too.
+    return DecisionTimeLimit.decideOffline(() ->
+        Verification.of(scheduler.decide(state, now), state, now, observations, suppressions));
   }
 
   private int print(Verification verification, List<String> mistakes, ConfigurationText text) {

@@ -1,5 +1,6 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.change.ClusterLimits;
 import dev.drover.change.FileStore;
 import dev.drover.cli.common.HistoryReport;
 import dev.drover.format.InputException;
@@ -13,6 +14,7 @@ import dev.drover.format.report.transition.ScoreReport;
 import dev.drover.loading.ScenarioDecisions;
 import dev.drover.loading.SimulationInput;
 import dev.drover.loading.StatePositionReader;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.status.ClusterState;
 import dev.drover.recording.RecordingSummary;
@@ -176,6 +178,11 @@ final class SimulationRunner {
   private Result simulate(Path file, SimulationInput input) throws IOException, InputException {
     List<String> warnings = new ArrayList<>();
     input.warnings().forEach(warning -> warnings.add(warning.toString()));
+    Configuration configuration = input.cluster().configuration();
+    Stream.concat(
+            ClusterLimits.findExcessOfSimulatedMembers(configuration).stream(),
+            ClusterLimits.findExcesses(configuration).stream())
+        .forEach(excess -> warnings.add(file + ": " + excess));
     return input instanceof SimulationInput.ClusterInput cluster
         ? simulateCluster(file, cluster, warnings)
         : simulateScenario(file, (SimulationInput.ScenarioInput) input, warnings);

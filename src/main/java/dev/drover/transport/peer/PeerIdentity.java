@@ -28,10 +28,13 @@ public record PeerIdentity(String cluster, PeerRole role, String name) {
   /** The beginning of every identity. */
   public static final String URI_PREFIX = "drover://";
 
-  /** The rule for names, which completes a sentence that begins with "expected". */
-  public static final String NAME_RULE = "1 to 63 letters, digits, dots, underscores or dashes";
+  public static final int MAX_NAME_LENGTH = 63;
 
-  private static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,62}";
+  /** The rule for names, which completes a sentence that begins with "expected". */
+  public static final String NAME_RULE = 
+      "1 to " + MAX_NAME_LENGTH + " letters, digits, dots, underscores or dashes";
+
+  private static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0," + (MAX_NAME_LENGTH - 1) + "}";
   private static final Pattern VALID_NAME = Pattern.compile(NAME);
   private static final Pattern URI =
       Pattern.compile(URI_PREFIX + "(" + NAME + ")/([a-z]+)/(" + NAME + ")");

@@ -1,5 +1,6 @@
 package dev.drover.cli.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +12,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +58,51 @@ class UnusualInputTest {
     assertTrue(error.contains(name + ":2:"), error);
     assertTrue(error.contains("expected at most 10000 for " + option), error);
     assertEquals(1, ConfigurationTextReader.read(name, text).resources().size());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "operations: {monitor: TIME}",
+        "operations: {start: {timeout: TIME}}",
+        "options: {failure-timeout: TIME}",
+        "checks: {up: {tcp: '127.0.0.1:80', interval: TIME}}",
+        "checks: {up: {tcp: '127.0.0.1:80', startup: TIME}}",
+      })
+  void excessiveDurationNamesItsLimit(String keys) throws IOException {
+    String text = "nodes: [n1]\nresources: [{primitive: p, agent: 'systemd:p', " + keys + "}]";
+
+    String error = run(65, "c.yaml", text.replace("TIME", "50d"), "cluster", "verify");
+    String warning = run(0, "c.yaml", text.replace("TIME", "1200h"), "cluster", "verify");
+
+    assertThat(error).contains("at most 49 days").doesNotContain("did you mean");
+    assertThat(warning.replaceAll("\\s+", " "))
+        .contains("1200h` is cut to the longest possible duration, which is 49 days");
+  }
+
+  @Test
+  void simulationNamesTheLimitOfMembers() throws IOException {
+    List<String> nodes = IntStream.range(0, 33).mapToObj(number -> "n" + number).toList();
+
+    assertThat(run(0, "c.yaml", "nodes: " + nodes, "simulate")).contains("at most 32 members");
+    assertThat(run(0, "c.yaml", "nodes: " + nodes.subList(0, 32), "simulate"))
+        .doesNotContain("at most");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"simulate", "cluster verify"})
+  void limitsOfARunningClusterAreNamed(String command) throws IOException {
+    String text =
+        """
+        nodes: [%s]
+        resources: [{clone: c, options: {clone-max: 101}, of: {primitive: p, agent: 'lsb:x'}}]
+        """
+            .formatted("n".repeat(64));
+
+    assertThat(run(0, "c.yaml", text, command.split(" ")).replaceAll("\\s+", " "))
+        .contains("name of 64 characters, expected at most 63")
+        .contains("101 instances of `c`, expected at most 100");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.changes;
 
+import dev.drover.change.ClusterLimits;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.NodeMode;
 import dev.drover.change.OperatingSettings;
@@ -228,7 +229,8 @@ public final class ConfigurationCommandHandler {
         SafeToRunTwiceCheck.findProblem(next, request.state())
             .or(() -> RenamedPrimaryCheck.findProblem(next, request.state().configuration()))
             .or(() -> HandoverCheck.findProblem(next, request.state().configuration()))
-            .or(() -> SignerOptionsCheck.findProblem(next, request.state().configuration()));
+            .or(() -> SignerOptionsCheck.findProblem(next, request.state().configuration()))
+            .or(() -> ClusterLimits.findNewExcess(next, request.state().configuration()));
     if (problem.isPresent()) {
       throw new IllegalArgumentException(problem.get());
     }

@@ -1,0 +1,111 @@
+package dev.drover.change;
+
+import dev.drover.model.ResourceKind;
+import dev.drover.model.Score;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ContainerConfig;
+import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SettingSet;
+import dev.drover.transport.peer.PeerIdentity;
+import dev.drover.transport.peer.SiteConfiguration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/** Finds the limits of a running cluster that a configuration exceeds. Simulations have none. */
+public final class ClusterLimits {
+  /**
+   * The instances of one clone, unless there are more nodes. The safety gate compares each start
+   * with all other instances, and does so again after each result while it has to wait.
+   */
+  static final int MAX_INSTANCES_OF_CLONE = 100;
+
+  /** The instances of primitives in all clones. A few decisions about them fill a daemon's heap. */
+  static final int MAX_INSTANCES = 10_000;
+
+  private static final String CLONE_MAX = "clone-max";
+
+  /** The size of a clone or bundle. */
+  private record Size(int instances, long primitives) {}
+
+  private ClusterLimits() {}
+
+  /** Describes a limit that a change exceeds. What a cluster has already is never too much. */
+  public static Optional<String> findNewExcess(Configuration next, Configuration present) {
+    Map<String, Size> sizes = sizesIn(next);
+    Map<String, Size> presentSizes = sizesIn(present);
+    int maximum = Math.max(MAX_INSTANCES_OF_CLONE, next.nodes().size());
+    for (var clone : sizes.entrySet()) {
+      int instances = clone.getValue().instances();
+      Size before = presentSizes.get(clone.getKey());
+      if (instances > maximum && (before == null || instances > before.instances())) {
+        return Optional.of(
+            "found %d instances of `%s`, expected at most %d in a running cluster%nhint: use fewer instances, or several clones"
+                .formatted(instances, clone.getKey(), maximum));
+      }
+    }
+    long total = sum(sizes);
+    return total > Math.max(MAX_INSTANCES, sum(presentSizes))
+        ? Optional.of(
+            "found %d instances of primitives in all clones, expected at most %d in a running cluster%nhint: lower `%s`"
+                .formatted(total, MAX_INSTANCES, CLONE_MAX))
+        : Optional.empty();
+  }
+
+  /** Describes the limits that keep a new cluster from accepting a configuration. */
+  public static List<String> findExcesses(Configuration configuration) {
+    Stream<String> ofNames =
+        configuration.memberNodes().stream()
+            .map(NodeConfig::name)
+            .filter(name -> name.length() > PeerIdentity.MAX_NAME_LENGTH)
+            .map(name ->
+                "found a node name of %d characters, expected at most %d in a running cluster%nhint: rename `%s`"
+                    .formatted(name.length(), PeerIdentity.MAX_NAME_LENGTH, name));
+    return Stream.concat(ofNames, findNewExcess(configuration, Configuration.EMPTY).stream())
+        .toList();
+  }
+
+  /** Describes too many members. Only a running cluster knows which nodes are worker nodes. */
+  public static Optional<String> findExcessOfSimulatedMembers(Configuration configuration) {
+    int members = configuration.memberNodes().size();
+    return members > SiteConfiguration.MAX_MEMBERS
+        ? Optional.of(
+            "found %d nodes, which are all simulated as members, but a cluster has at most %d members%nhint: in a running cluster, make the others worker nodes"
+                .formatted(members, SiteConfiguration.MAX_MEMBERS))
+        : Optional.empty();
+  }
+
+  private static long sum(Map<String, Size> sizes) {
+    return sizes.values().stream().mapToLong(size -> size.instances() * size.primitives()).sum();
+  }
+
+  private static Map<String, Size> sizesIn(Configuration configuration) {
+    int byDefault =
+        highestCloneMax(configuration.resourceDefaults()).orElse(configuration.nodes().size());
+    Map<String, Size> sizes = new LinkedHashMap<>();
+    for (ResourceConfig resource : configuration.resources()) {
+      ContainerConfig container = resource.container();
+      if (container != null) {
+        sizes.put(resource.id(), new Size(container.replicas(), 1));
+      } else if (resource.kind() == ResourceKind.CLONE) {
+        long primitives = resource.selfAndDescendants().filter(any -> any.agent() != null).count();
+        int instances = highestCloneMax(resource.meta()).orElse(byDefault);
+        sizes.put(resource.id(), new Size(instances, primitives));
+      }
+    }
+    return sizes;
+  }
+
+  /** A set with a condition counts, because it may apply later. */
+  private static OptionalInt highestCloneMax(List<SettingSet> sets) {
+    return sets.stream()
+        .flatMap(set -> Stream.ofNullable(set.values().get(CLONE_MAX)))
+        .flatMap(value -> Score.parse(value).stream())
+        .mapToInt(count -> Math.max(0, count.value()))
+        .max();
+  }
+}
