@@ -1,6 +1,7 @@
 package dev.drover.scheduler;
 
 import dev.drover.model.fact.DeferredDisplacement;
+import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -160,10 +162,14 @@ public final class Scheduler {
 
   /** Adds the checks and the explanation, which run the rules again when they are asked. */
   Decision addReports(Decision decision, ClusterState state, Instant now) {
-    CheckRunner checks =
-        new CheckRunner(
-            rules, reported -> factsForChecks(state, now, reported), () -> reviewRules(state, now));
-    return explainer.addTo(decision.withChecks(checks), state, new TracerAtTime(this, now));
+    return explainer.addTo(
+        decision.withChecks(checksOf(state, now)), state, new TracerAtTime(this, now));
+  }
+
+  /** Returns the checks of a decision. They make it themselves when they run. */
+  public ConfigurationChecks checksOf(ClusterState state, Instant now) {
+    return new CheckRunner(
+        rules, reported -> factsForChecks(state, now, reported), () -> reviewRules(state, now));
   }
 
   /** Decides, and returns all facts of that decision with those that only checks know. */
@@ -229,7 +235,9 @@ public final class Scheduler {
   /** If a stage fails because of a conclusion, the error names its rule. */
   private static RuntimeException withRuleAtFault(RuntimeException error, RuleSession session) {
     RuleProblem cause =
-        error instanceof InvalidRulesException ? null : InvalidConclusionFinder.find(session);
+        error instanceof InvalidRulesException || error instanceof CancellationException
+            ? null
+            : InvalidConclusionFinder.find(session);
     return cause == null ? error : new InvalidRulesException(cause);
   }
 
