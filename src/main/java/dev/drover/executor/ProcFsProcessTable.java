@@ -1,10 +1,13 @@
 package dev.drover.executor;
 
+import dev.drover.executor.ProcessWatch.OpenProcess;
 import dev.drover.executor.ProcessWatch.ProcessId;
 import dev.drover.executor.ProcessWatch.ProcessTable;
 import java.io.FileInputStream;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -86,6 +89,24 @@ public final class ProcFsProcessTable implements ProcessTable {
     return stat != null && stat.isRunning() && stat.started() == process.started();
   }
 
+  @Override
+  public OpenProcess open(ProcessId process) {
+    String pid = Long.toString(process.pid());
+    // The file of the process has the same state, but adds up the times of all its threads.
+    Path mainThread = procFolder.resolve(pid).resolve("task").resolve(pid).resolve("stat");
+    try {
+      OpenProcess opened = new OpenStatFile(new RandomAccessFile(mainThread.toFile(), "r"));
+      // Checked afterwards, because another process may have taken the number before.
+      if (isRunning(process)) {
+        return opened;
+      }
+      opened.close();
+      return () -> false;
+    } catch (FileNotFoundException exitedOrOutOfDescriptors) {
+      return () -> isRunning(process);
+    }
+  }
+
   /** Returns a process with its start time; null if it has ended. */
   public @Nullable ProcessId identify(long pid) {
     ProcessStat stat = readStat(pid);
@@ -141,6 +162,45 @@ public final class ProcFsProcessTable implements ProcessTable {
     }
   }
 
+  private static boolean isRunningState(char state) {
+    return state != 'Z' && state != 'X';
+  }
+
+  /** An open file stays with its process, even if another one gets the number. */
+  private static final class OpenStatFile implements OpenProcess {
+    /** Fits the number, the name and the state, and no later field contains a parenthesis. */
+    private static final int HEAD_BYTES = 128;
+
+    private final RandomAccessFile file;
+    private final byte[] head = new byte[HEAD_BYTES];
+
+    OpenStatFile(RandomAccessFile file) {
+      this.file = file;
+    }
+
+    @Override
+    public boolean isRunning() {
+      try {
+        file.seek(0);
+        int length = Math.max(0, file.read(head));
+        String line = new String(head, 0, length, StandardCharsets.ISO_8859_1);
+        int name = line.lastIndexOf(") ");
+        return name >= 0 && name + 2 < length && isRunningState(line.charAt(name + 2));
+      } catch (IOException exited) {
+        return false;
+      }
+    }
+
+    @Override
+    public void close() {
+      try {
+        file.close();
+      } catch (IOException nothingWasWritten) {
+        // The descriptor is released anyway.
+      }
+    }
+  }
+
   /**
    * The state, parent and start time in {@code /proc/PID/stat}, see proc(5).
    *
@@ -171,7 +231,7 @@ public final class ProcFsProcessTable implements ProcessTable {
 
     /** Returns false for a zombie process. */
     boolean isRunning() {
-      return state != 'Z' && state != 'X';
+      return isRunningState(state);
     }
   }
 }

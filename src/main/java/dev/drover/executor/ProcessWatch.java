@@ -3,9 +3,11 @@ package dev.drover.executor;
 import dev.drover.executor.process.TaskTimer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -29,6 +31,20 @@ public final class ProcessWatch {
 
     /** Checks whether a process still runs. Zombie processes do not. */
     boolean isRunning(ProcessId process);
+
+    /** Prepares frequent checks of a process. The caller must close the result. */
+    default OpenProcess open(ProcessId process) {
+      return () -> isRunning(process);
+    }
+  }
+
+  /** A process that is checked many times a second. */
+  public interface OpenProcess extends AutoCloseable {
+    /** Checks whether the process still runs. A zombie process does not. */
+    boolean isRunning();
+
+    @Override
+    default void close() {}
   }
 
   /**
@@ -41,6 +57,9 @@ public final class ProcessWatch {
   /** The maximum number of watched processes. Exits of others are found by the next monitor. */
   static final int MAX_PROCESSES = 256;
 
+  /** A service that has had the same processes for this time has finished starting them. */
+  static final Duration SETTLING_TIME = Duration.ofMinutes(1);
+
   private final ProcessTable table;
   private final TaskTimer timer;
   private final Duration interval;
@@ -51,9 +70,42 @@ public final class ProcessWatch {
   private boolean isChecking;
 
   private record WatchRequest(
-      ResourceProcessTag processTag, int maxProcesses, Runnable whenExited) {}
+      ResourceProcessTag processTag, int maxProcesses, Runnable whenExited, boolean isRepeated) {}
 
-  private record WatchedResource(List<ProcessId> processes, Runnable whenExited) {}
+  /** The processes that the last search has found for a resource, except those that have exited. */
+  private final class WatchedResource {
+    private final WatchRequest request;
+    private final Map<ProcessId, OpenProcess> processes = new LinkedHashMap<>();
+    private Duration unchangedSince = timer.now();
+
+    /** Whether another search is unlikely to find other processes. */
+    private boolean isSettled;
+
+    WatchedResource(WatchRequest request, List<ProcessId> found) {
+      this.request = request;
+      found.forEach(process -> processes.put(process, table.open(process)));
+    }
+
+    /** Removes exited processes, and returns whether there were any. */
+    boolean removeExited() {
+      boolean hasExits = false;
+      for (Iterator<OpenProcess> each = processes.values().iterator(); each.hasNext(); ) {
+        OpenProcess process = each.next();
+        if (!process.isRunning()) {
+          process.close();
+          each.remove();
+          hasExits = true;
+          isSettled = false;
+          unchangedSince = timer.now();
+        }
+      }
+      return hasExits;
+    }
+
+    void close() {
+      processes.values().forEach(OpenProcess::close);
+    }
+  }
 
   /**
    * Creates a watch without resources.
@@ -85,8 +137,36 @@ public final class ProcessWatch {
     if (!interval.isZero()) {
       timer.schedule(
           Duration.ZERO,
-          () -> requestWatch(resource, new WatchRequest(processTag, maxProcesses, whenExited)));
+          () ->
+              requestWatch(
+                  resource, new WatchRequest(processTag, maxProcesses, whenExited, false)));
     }
+  }
+
+  /**
+   * Does the same as {@link #watch} for a resource on which no operation has acted since then. Once
+   * its processes have settled, it does not search again while they all live.
+   */
+  public void keepWatching(
+      String resource, ResourceProcessTag processTag, int maxProcesses, Runnable whenExited) {
+    if (!interval.isZero()) {
+      WatchRequest request = new WatchRequest(processTag, maxProcesses, whenExited, true);
+      timer.schedule(
+          Duration.ZERO,
+          () -> {
+            if (!isSettled(resource, request)) {
+              requestWatch(resource, request);
+            }
+          });
+    }
+  }
+
+  private boolean isSettled(String resource, WatchRequest request) {
+    WatchedResource watched = watchedResources.get(resource);
+    return watched != null
+        && watched.isSettled
+        && watched.request.processTag.equals(request.processTag)
+        && watched.request.maxProcesses == request.maxProcesses;
   }
 
   /** Stops watching a resource. A report that is in progress may still arrive. */
@@ -96,7 +176,8 @@ public final class ProcessWatch {
           Duration.ZERO,
           () -> {
             requests.remove(resource);
-            watchedResources.remove(resource);
+            Optional.ofNullable(watchedResources.remove(resource))
+                .ifPresent(WatchedResource::close);
           });
     }
   }
@@ -119,9 +200,8 @@ public final class ProcessWatch {
         currentRequests.values().stream().map(WatchRequest::processTag).collect(Collectors.toSet());
     Map<ResourceProcessTag, List<ProcessId>> found = table.find(processTags);
     currentRequests.forEach((resource, each) -> replace(resource, each, found));
-    if (!isChecking && !watchedResources.isEmpty()) {
-      isChecking = true;
-      timer.schedule(interval, this::check);
+    if (!isChecking) {
+      scheduleCheck();
     }
   }
 
@@ -135,28 +215,44 @@ public final class ProcessWatch {
         found.getOrDefault(request.processTag, List.of()).stream()
             .limit(Math.min(request.maxProcesses, capacity))
             .toList();
-    if (!processes.isEmpty()) {
-      watchedResources.put(
-          resource, new WatchedResource(new ArrayList<>(processes), request.whenExited));
+    WatchedResource current = new WatchedResource(request, processes);
+    watchedResources.put(resource, current);
+    if (previous == null) {
+      return;
     }
-    if (previous != null && removeExited(previous)) {
-      previous.whenExited.run();
+    boolean hasExits = previous.removeExited();
+    previous.close();
+    boolean isComplete = capacity >= request.maxProcesses;
+    if (request.isRepeated
+        && isComplete
+        && previous.processes.keySet().equals(current.processes.keySet())) {
+      current.unchangedSince = previous.unchangedSince;
+      current.isSettled = timer.now().minus(current.unchangedSince).compareTo(SETTLING_TIME) >= 0;
+    }
+    if (hasExits) {
+      previous.request.whenExited.run();
     }
   }
 
+  /** Uses no streams, because it is the most frequent task of an idle node. */
   private void check() {
-    List<WatchedResource> resourcesWithExits =
-        watchedResources.values().stream().filter(this::removeExited).toList();
-    watchedResources.values().removeIf(each -> each.processes.isEmpty());
-    isChecking = !watchedResources.isEmpty();
+    List<WatchedResource> resourcesWithExits = new ArrayList<>();
+    for (WatchedResource resource : watchedResources.values()) {
+      if (resource.removeExited()) {
+        resourcesWithExits.add(resource);
+      }
+    }
+    scheduleCheck();
+    resourcesWithExits.forEach(each -> each.request.whenExited.run());
+  }
+
+  private void scheduleCheck() {
+    isChecking = false;
+    for (WatchedResource resource : watchedResources.values()) {
+      isChecking |= !resource.processes.isEmpty();
+    }
     if (isChecking) {
       timer.schedule(interval, this::check);
     }
-    resourcesWithExits.forEach(each -> each.whenExited.run());
-  }
-
-  /** Removes exited processes and continues to watch the others. */
-  private boolean removeExited(WatchedResource resource) {
-    return resource.processes.removeIf(process -> !table.isRunning(process));
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.daemon;
 
+import dev.drover.executor.ProcessWatch.OpenProcess;
 import dev.drover.executor.ProcessWatch.ProcessId;
 import dev.drover.executor.ProcessWatch.ProcessTable;
 import dev.drover.executor.ResourceProcessTag;
@@ -25,5 +26,10 @@ record RecordingProcessTable(ProcessTable table) implements ProcessTable {
   @Override
   public boolean isRunning(ProcessId process) {
     return table.isRunning(process);
+  }
+
+  @Override
+  public OpenProcess open(ProcessId process) {
+    return table.open(process);
   }
 }

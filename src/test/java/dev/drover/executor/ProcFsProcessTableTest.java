@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.executor.ProcessWatch.OpenProcess;
 import dev.drover.executor.ProcessWatch.ProcessId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,6 +77,21 @@ class ProcFsProcessTableTest {
     writeProcess(11, "S", 1, 10, WEB_ENVIRONMENT);
     assertTrue(createTable().isRunning(new ProcessId(11, 10)));
     assertFalse(createTable().isRunning(new ProcessId(11, 9)));
+  }
+
+  @Test
+  void openProcessEndsAsAZombie() throws IOException {
+    writeProcess(11, "S", 1, 10, WEB_ENVIRONMENT);
+    Path mainThread = Files.createDirectories(procFolder.resolve("11/task")).resolve("11");
+    Files.createSymbolicLink(mainThread, procFolder.resolve("11"));
+
+    try (OpenProcess process = createTable().open(new ProcessId(11, 10));
+        OpenProcess predecessor = createTable().open(new ProcessId(11, 9))) {
+      assertTrue(process.isRunning());
+      assertFalse(predecessor.isRunning());
+      writeProcess(11, "Z", 1, 10, WEB_ENVIRONMENT);
+      assertFalse(process.isRunning());
+    }
   }
 
   @Test

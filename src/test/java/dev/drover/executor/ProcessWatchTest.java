@@ -131,6 +131,52 @@ class ProcessWatchTest {
     assertEquals(1, processTable.searchCount);
   }
 
+  private void monitorEvery10Seconds(String resource, int times) {
+    for (int i = 0; i < times; i++) {
+      timer.advance(Duration.ofSeconds(10));
+      processWatch.keepWatching(
+          resource,
+          new ResourceProcessTag(resource, null),
+          8,
+          () -> resourcesWithExits.add(resource));
+      timer.advance(Duration.ZERO);
+    }
+  }
+
+  @Test
+  void searchesAgainOnlyAfterAnExitOrAnOperation() {
+    processTable.startProcess("web", 10, 1);
+    processTable.startProcess("web", 11, 2);
+    monitorEvery10Seconds("web", 100);
+    assertEquals(7, processTable.searchCount, "those of the first minute");
+
+    processTable.endProcess(11);
+    processTable.startProcess("web", 12, 3);
+    monitorEvery10Seconds("web", 100);
+    assertEquals(14, processTable.searchCount);
+    processTable.endProcess(12);
+    timer.advance(INTERVAL);
+    assertEquals(List.of("web", "web"), resourcesWithExits);
+
+    monitorEvery10Seconds("web", 100);
+    int searches = processTable.searchCount;
+    watchResource("web", 8);
+    assertEquals(searches + 1, processTable.searchCount);
+  }
+
+  @Test
+  void findsAProcessThatAppearsLongAfterTheStart() {
+    watchResource("web", 8);
+    monitorEvery10Seconds("web", 4);
+    processTable.startProcess("web", 10, 1);
+    monitorEvery10Seconds("web", 1);
+
+    processTable.endProcess(10);
+    timer.advance(INTERVAL);
+
+    assertEquals(List.of("web"), resourcesWithExits);
+  }
+
   @Test
   void zeroIntervalDisablesWatch() {
     ProcessWatch disabledWatch = new ProcessWatch(processTable, timer, Duration.ZERO);

@@ -6,6 +6,7 @@ import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.ResourceProcessTag;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.time.Duration;
 import java.util.HashMap;
@@ -81,11 +82,12 @@ final class ProcessExitTrigger {
     if (!isEarly) {
       watched.maxProcesses = MAX_PROCESSES;
     }
-    processWatch.watch(
-        resource,
-        processTag,
-        watched.maxProcesses,
-        () -> eventLoop.execute(() -> processExited(resource, watched)));
+    Runnable whenExited = () -> eventLoop.execute(() -> processExited(resource, watched));
+    if (call.task().known() == Task.MONITOR) {
+      processWatch.keepWatching(resource, processTag, watched.maxProcesses, whenExited);
+    } else {
+      processWatch.watch(resource, processTag, watched.maxProcesses, whenExited);
+    }
   }
 
   private static boolean showsRunning(TaskName task, OperationResult result) {
