@@ -49,6 +49,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -77,6 +78,7 @@ public final class ClusterMember
   private final OperationDeadlines ownDeadlines = new OperationDeadlines();
   private final CompletableFuture<String> replicationFailure = new CompletableFuture<>();
   private Function<PeerIdentity, Duration> timeSinceHeartbeat = peer -> Duration.ZERO;
+  private BooleanSupplier hasNewEvent = () -> true;
   private boolean isClosed;
 
   /** Whether the disk has kept this member from opening its log. */
@@ -479,6 +481,7 @@ public final class ClusterMember
 
   private void checkLeadership() {
     context.pauses().tick();
+    wakeDiskIfActive();
     parts.leadershipManager.checkBlockedLog(parts.blockedLog.isBlocked());
     parts.leadershipManager.checkLeaderWithoutVote(parts.membership.reachableNodes());
     parts.health.check(
@@ -498,6 +501,13 @@ public final class ClusterMember
     parts.nodeListUpdater.proceed();
     if (isStarting && followsOrHasDecided()) {
       isStarting = false;
+    }
+  }
+
+  private void wakeDiskIfActive() {
+    if (hasNewEvent.getAsBoolean() || isBusy()) {
+      hasNewEvent = runtime.activity.nextEvent();
+      parts.disk.noteActivity();
     }
   }
 

@@ -48,7 +48,7 @@ public final class ActivityMonitor {
   }
 
   /** Returns a condition that holds from the next event of either kind. */
-  BooleanSupplier nextEvent() {
+  public BooleanSupplier nextEvent() {
     long count = eventCount.get();
     return () -> eventCount.get() != count;
   }

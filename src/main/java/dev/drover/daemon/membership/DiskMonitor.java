@@ -18,9 +18,16 @@ import org.jspecify.annotations.Nullable;
  * Finds out whether this member can write to its disk, and how fast. For hangs it counts checks
  * instead of reading a clock, so that a pause of the process is not taken for a disk that hangs.
  * Thread-safe, and never waits for the disk.
+ *
+ * <p>A healthy disk rests while nothing happens, because each probe wears a flash memory. The first
+ * check after any activity probes it. A disk that has hung unnoticed is therefore found no later
+ * than one that begins to hang with that activity.
  */
 public final class DiskMonitor {
   private static final int PROBE_INTERVAL_SECONDS = 3;
+
+  /** A disk rests after this time without activity, and is then probed at this interval. */
+  private static final int REST_SECONDS = 60;
 
   /** A problem is reported from this age on, so that all know it before anybody acts on it. */
   private static final int REPORT_SECONDS = 5;
@@ -54,6 +61,12 @@ public final class DiskMonitor {
   private long secondsWithoutProblem = MAX_RECOVERY_SECONDS;
   private boolean isRecovering;
   private int fastProbes;
+  private int secondsWithoutActivity;
+  private boolean isResting;
+  private boolean hasJustWoken;
+
+  /** Counted from the end of the first probe after a rest. */
+  private int secondsSinceRest = FAILURE_SECONDS;
 
   /**
    * Creates a monitor that has not probed the disk yet.
@@ -80,11 +93,41 @@ public final class DiskMonitor {
       isRecovering = true;
       fastProbes = 0;
     }
-    if (++checks % PROBE_INTERVAL_SECONDS == 0) {
+    advanceRest();
+    if (++checks % (isResting ? REST_SECONDS : PROBE_INTERVAL_SECONDS) == 0 || hasJustWoken) {
       // A disk that rejected writes may hang by now.
       error = isProbing ? null : error;
       startProbe();
     }
+  }
+
+  private void advanceRest() {
+    boolean isHealthy =
+        secondsWithoutSuccess == 0 && isWritable() && syncTimes().allowance().isZero();
+    secondsWithoutActivity = isHealthy ? secondsWithoutActivity + 1 : 0;
+    boolean wasResting = isResting;
+    isResting = secondsWithoutActivity > REST_SECONDS;
+    hasJustWoken = wasResting && !isResting;
+    if (wasResting || isResting) {
+      secondsSinceRest = 0;
+    } else if (secondsSinceRest > 0 || !isProbing) {
+      secondsSinceRest++;
+    }
+  }
+
+  /** Notes that something happens for which the cluster may need this disk. */
+  public synchronized void noteActivity() {
+    secondsWithoutActivity = 0;
+  }
+
+  /** Returns whether the last check has ended a rest. */
+  synchronized boolean hasJustWoken() {
+    return hasJustWoken;
+  }
+
+  /** Returns whether the disk has rested so recently that it may have hung unnoticed. */
+  synchronized boolean hasRestedRecently() {
+    return secondsSinceRest < FAILURE_SECONDS;
   }
 
   /** Probes the disk now, and completes on any thread when a probe finds it usable. */

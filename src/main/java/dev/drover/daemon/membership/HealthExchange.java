@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -39,6 +40,9 @@ public final class HealthExchange implements HealthReports, AutoCloseable {
 
   /** The time after which an event loop counts as blocked if the disk has failed. */
   private static final Duration BLOCKED_LOOP_TIMEOUT = Duration.ofSeconds(5);
+
+  /** An event loop that is so late with its check may be waiting for the disk. */
+  private static final Duration LATE_LOOP_TIME = Duration.ofSeconds(2);
 
   /** A leader resigns so long after that timeout. Together they exceed the limit of a decision. */
   private static final int BLOCKED_LEADER_SECONDS = 13;
@@ -73,6 +77,7 @@ public final class HealthExchange implements HealthReports, AutoCloseable {
   private volatile boolean isShuttingDown;
   private volatile boolean isVoteStuck;
   private volatile boolean hasOverdueOperation;
+  private volatile Instant lastCheck;
   private CompletableFuture<Void> transfer = CompletableFuture.completedFuture(null);
   private @Nullable LogProgress progress;
   private int secondsWithoutCommit;
@@ -100,6 +105,7 @@ public final class HealthExchange implements HealthReports, AutoCloseable {
     this.disk = disk;
     this.faultyNodes = faultyNodes;
     this.daemonId = Long.toHexString(context.machine().random().nextLong());
+    this.lastCheck = context.monotonicClock().instant();
     this.thread = new NodeEventLoop(context.machine().newThread("health"), context.logger());
   }
 
@@ -111,6 +117,10 @@ public final class HealthExchange implements HealthReports, AutoCloseable {
   }
 
   private void watch(boolean isLoopResponsive) {
+    boolean isLoopLate = context.monotonicClock().instant().isAfter(lastCheck.plus(LATE_LOOP_TIME));
+    if (isLoopLate || hasOverdueOperation) {
+      disk.noteActivity();
+    }
     watchDisk(isLoopResponsive);
     secondsWithBlockedLoop = isLoopResponsive ? 0 : secondsWithBlockedLoop + 1;
     // The log would keep this leader, which renews no lease: all watchdogs would reset their nodes.
@@ -143,7 +153,8 @@ public final class HealthExchange implements HealthReports, AutoCloseable {
     SyncTimes syncTimes = disk.syncTimes();
     context.statistics().syncsMeasured(Duration.ofMillis(syncTimes.typicalMillis()));
     boolean needsReport = problem != null || !syncTimes.allowance().isZero();
-    if (!needsReport && !hasReportedProblem) {
+    // A report wakes the disks of the others, who may know nothing of the activity here.
+    if (!needsReport && !hasReportedProblem && !disk.hasJustWoken()) {
       return;
     }
     hasReportedProblem = needsReport;
@@ -176,6 +187,9 @@ public final class HealthExchange implements HealthReports, AutoCloseable {
     boolean awaitsSync = before != null && now != null && now.awaitsSameSync(before);
     secondsWithoutSync = awaitsSync ? secondsWithoutSync + 1 : 0;
     syncProgress = now;
+    if (awaitsSync || !Objects.equals(before, now)) {
+      disk.noteActivity();
+    }
     disk.logWaits(secondsWithoutSync);
   }
 
@@ -194,6 +208,7 @@ public final class HealthExchange implements HealthReports, AutoCloseable {
     boolean awaitsCommit = before != null && now != null && now.awaitsSameCommit(before);
     secondsWithoutCommit = awaitsCommit ? secondsWithoutCommit + 1 : 0;
     progress = now;
+    lastCheck = context.monotonicClock().instant();
     updateView();
     DiskProblem problem = disk.problem();
     if (problem != null && !hadProblem) {
@@ -228,10 +243,15 @@ public final class HealthExchange implements HealthReports, AutoCloseable {
 
   /**
    * Returns whether this member may act on a failure of another one's disk. If its own disk has
-   * just had a problem, the cause may be shared storage, and the other one is about to recover.
+   * just had a problem, the cause may be shared storage, and the other one is about to recover. The
+   * same holds if its disk was resting when the other one began to hang.
    */
   public boolean mayBlameOthers() {
-    return disk.isSteady();
+    return disk.isSteady() && !(disk.hasRestedRecently() && isAnyProblemReported());
+  }
+
+  private boolean isAnyProblemReported() {
+    return reports.values().stream().anyMatch(report -> report.health().diskProblem() != null);
   }
 
   /** Returns whether the event loop may write to this member's disk. */
@@ -285,6 +305,7 @@ public final class HealthExchange implements HealthReports, AutoCloseable {
   /** Handles the report of another member. */
   public void healthReceived(PeerIdentity from, MemberHealth health) {
     faultyNodes.daemonSeen(from, health.daemonId(), health.isExitPlanned());
+    disk.noteActivity();
     DiskProblem problem = health.diskProblem();
     if (problem != null && problemOf(from.name()) == null) {
       context.logger().warn(problem.describe(from.name()));

@@ -296,6 +296,7 @@ public final class DaemonProcess implements DaemonEnvironment {
 
   @Override
   public CompletableFuture<Void> probeDisk() {
+    machine.diskProbes++;
     CompletableFuture<Void> done = new CompletableFuture<>();
     if (machine.syncTime().isZero()) {
       diskThread.execute(() -> endProbe(done));

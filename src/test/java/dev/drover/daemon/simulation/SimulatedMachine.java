@@ -83,6 +83,9 @@ public final class SimulatedMachine implements Closeable {
   public Duration clockOffset = Duration.ZERO;
   boolean isDiskFull;
 
+  /** How often its daemons have synced a file only to test the disk. */
+  public int diskProbes;
+
   /** What systemd says about the unit of the daemon. The simulated boot starts it anyway. */
   public boolean startsDaemonAtBoot = true;
 
