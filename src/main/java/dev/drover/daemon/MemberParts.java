@@ -64,6 +64,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.raft.replica.LogStore;
 import dev.drover.state.ClusterStateMachine;
+import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.util.Optional;
@@ -119,6 +120,7 @@ final class MemberParts {
     alerts = AlertSender.create(context, () -> replicatedState.current().state());
     rules =
         new ClusterRules(
+            site.role(),
             replicatedState,
             plannerLoader,
             RulesTrialMarker.in(site.dataFolder(), context.logger()),
@@ -339,7 +341,8 @@ final class MemberParts {
                 workingVotes,
                 failover,
                 powerFencing));
-    if (environment.monitorsReadiness()) {
+    boolean canLead = site.role() == PeerRole.MEMBER;
+    if (canLead && environment.monitorsReadiness()) {
       readiness.start();
       examinations.start();
     }
@@ -363,9 +366,11 @@ final class MemberParts {
             new CommandDependencies.LocalNode(
                 runtime.agentQuestions, fencing, runtime.stopRequests, environment::condition));
     observer = new ClusterObserver(commands);
-    new StartGuardDistributor(commands).start();
-    new HandoverPoller(commands, clocks).start();
-    new LoadedKeyPoller(commands).start();
+    if (canLead) {
+      new StartGuardDistributor(commands).start();
+      new HandoverPoller(commands, clocks).start();
+      new LoadedKeyPoller(commands).start();
+    }
     commandRouter = new CommandRouter(commands, observer, failureDetector);
     clientNetwork =
         new ClientNetworkReporter(

@@ -23,6 +23,7 @@ import dev.drover.daemon.watchdog.WatchdogFeeder;
 import dev.drover.daemon.watchdog.WatchdogLease.LeaseRequirement;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.tools.ToolRequestFolder;
+import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -124,7 +125,9 @@ final class NodeRuntime implements AutoCloseable {
               operationListener.operationEnded(assignment, result);
             });
     worker = created;
-    parts.register(environment.watchPacemaker(created::pacemakerChanged));
+    if (context.site().role() != PeerRole.WITNESS) {
+      parts.register(environment.watchPacemaker(created::pacemakerChanged));
+    }
     var unused =
         context
             .nodes()

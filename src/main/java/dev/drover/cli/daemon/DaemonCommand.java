@@ -59,8 +59,10 @@ public final class DaemonCommand implements Callable<Integer> {
             DefaultScheduler.installationFolder().resolve("rules"),
             new TransitionPlannerLoader(configuration.timeouts().restart()),
             daemonLogger);
-    // During a restart, the role checks of this node fail until the daemon has started.
-    rules.preloadShippedRules(task -> DaemonThreads.start("built-in rules", task));
+    if (configuration.role() == PeerRole.MEMBER) {
+      // During a restart, the role checks of this node fail until the daemon has started.
+      rules.preloadShippedRules(task -> DaemonThreads.start("built-in rules", task));
+    }
     DaemonEnvironment environment =
         new SystemEnvironment(configuration, shutdown.timeout(), daemonLogger);
     MemberDaemon daemon = new MemberDaemon(configuration, environment, rules, daemonLogger);

@@ -19,6 +19,7 @@ import dev.drover.recording.RecordingSummary;
 import dev.drover.recording.RecordingWriter;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.state.ClusterStateSnapshot;
+import dev.drover.transport.peer.PeerRole;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.nio.file.Path;
@@ -74,7 +75,7 @@ public final class DecisionRecorder implements AutoCloseable {
   public DecisionRecorder(NodeContext context) {
     this.context = context;
     this.thread = context.machine().newThread("recorder");
-    if (isEnabled()) {
+    if (isEnabled() && context.site().role() != PeerRole.WITNESS) {
       thread.execute(this::prepare);
     }
   }

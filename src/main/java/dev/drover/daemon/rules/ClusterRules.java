@@ -13,6 +13,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.recording.Decider;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.state.ClusterStateSnapshot;
+import dev.drover.transport.peer.PeerRole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ public final class ClusterRules {
   private final DecisionRecorder recorder;
   private final DaemonStatistics statistics;
   private final DaemonLogger logger;
+  private final boolean isWitness;
 
   /** Whether the last decision has failed. Each series of failures is logged once. */
   private volatile boolean isFailing;
@@ -55,9 +57,11 @@ public final class ClusterRules {
   /**
    * Creates a provider that starts with the built-in rules.
    *
+   * @param role a witness decides only for its metrics, so it loads no rules until those are read
    * @param onFailure receives a line for people if the cluster's rules cannot be used
    */
   public ClusterRules(
+      PeerRole role,
       ReplicatedState replicatedState,
       PlannerLoader plannerLoader,
       RulesTrialMarker trialMarker,
@@ -70,9 +74,10 @@ public final class ClusterRules {
     this.recorder = recorder;
     this.replicatedState = replicatedState;
     this.plannerLoader = plannerLoader;
-    this.rules =
-        new RulesWithFallback(
-            plannerLoader.loadAccepted(Map.of()), this::loadOnce, trialMarker, onFailure);
+    this.isWitness = role == PeerRole.WITNESS;
+    TransitionPlanner builtIn =
+        isWitness ? plannerLoader.loadShippedRulesOnDemand() : plannerLoader.loadAccepted(Map.of());
+    this.rules = new RulesWithFallback(builtIn, this::loadOnce, trialMarker, onFailure);
   }
 
   /** Returns the planner for the rules in the replicated state. */
@@ -217,7 +222,7 @@ public final class ClusterRules {
         rules.uses(files)
             ? rules.needsReload()
             : !files.isEmpty() && !files.equals(preparedFiles) && !files.equals(compiledFiles);
-    if (isPreparing || !isNeeded) {
+    if (isWitness || isPreparing || !isNeeded) {
       return;
     }
     isPreparing = true;

@@ -79,6 +79,25 @@ public final class PlannerLoader {
     preloaded = CompletableFuture.supplyAsync(() -> loadWithWarnings(Map.of()), thread);
   }
 
+  /** Returns a thread-safe planner that loads the built-in rules for its first decision. */
+  public TransitionPlanner loadShippedRulesOnDemand() {
+    return new TransitionPlanner() {
+      private @Nullable TransitionPlanner loaded;
+
+      @Override
+      public ExecutableDecision plan(ClusterState state, Instant now) {
+        return load().plan(state, now);
+      }
+
+      private synchronized TransitionPlanner load() {
+        if (loaded == null) {
+          loaded = loadAccepted(Map.of());
+        }
+        return loaded;
+      }
+    };
+  }
+
   /**
    * Loads rules that the cluster has accepted before, and logs what is wrong with them.
    *

@@ -9,7 +9,9 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.status.ClusterState;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -202,6 +204,33 @@ class IdleTimeTest {
       cluster.runFor(SERIES_TIME);
 
       assertThat(lossesForOwnRules).hasSizeGreaterThan(15).noneMatch(IdleTimeTest::hasFailure);
+    }
+  }
+
+  @Test
+  void witnessLoadsRulesOnlyForItsMetrics() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 0, Setup.Feature.WITNESS))) {
+      List<Path> witnessLoads = new ArrayList<>();
+      RuleLoader builtIn = folder -> cluster.simulation.scheduler::decideWithAgentCalls;
+      cluster.simulation.ruleLoader =
+          folder -> {
+            witnessLoads.add(folder);
+            return builtIn.load(folder);
+          };
+      cluster.boot(Setup.WITNESS);
+      cluster.runFor(Duration.ofSeconds(10));
+      cluster.simulation.ruleLoader = builtIn;
+      cluster.boot("n1", "n2");
+      cluster.apply(cluster.configuration());
+      cluster.succeed("policy-apply", Map.of(OWN_FILE, "// never compiled"));
+      cluster.runFor(SERIES_TIME);
+      assertThat(witnessLoads).isEmpty();
+
+      var observation = cluster.machine(Setup.WITNESS).member().orElseThrow().observe();
+      observation.planner().plan(observation.state(), Instant.EPOCH);
+      observation.planner().plan(observation.state(), Instant.EPOCH);
+
+      assertThat(witnessLoads).hasSize(1);
     }
   }
 
