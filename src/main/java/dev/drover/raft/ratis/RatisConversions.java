@@ -44,7 +44,11 @@ public final class RatisConversions {
         peer.getId().toString(),
         host.startsWith("[") ? host.substring(1, host.length() - 1) : host,
         Integer.parseInt(address.substring(colon + 1)),
-        peer.getPriority() == WITNESS_PRIORITY);
+        isWitness(peer));
+  }
+
+  static boolean isWitness(RaftPeer peer) {
+    return peer.getPriority() == WITNESS_PRIORITY;
   }
 
   static RaftGroupId toGroup(UUID id) {

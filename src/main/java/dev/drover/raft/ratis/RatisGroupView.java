@@ -17,6 +17,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -70,10 +72,11 @@ public final class RatisGroupView implements GroupView {
 
   @Override
   public @Nullable String leader() {
-    String leader = RatisConversions.toName(division.getInfo().getLeaderId());
-    boolean isWitness =
-        voters().stream().anyMatch(voter -> voter.isWitness() && voter.name().equals(leader));
-    return isWitness ? null : leader;
+    RaftPeerId leader = division.getInfo().getLeaderId();
+    RaftPeer voter = leader == null ? null : division.getRaftConf().getPeer(leader);
+    return voter != null && RatisConversions.isWitness(voter)
+        ? null
+        : RatisConversions.toName(leader);
   }
 
   @Override

@@ -23,7 +23,6 @@ import org.apache.ratis.util.TimeDuration;
 final class RatisProperties {
   private static final SizeInBytes SEGMENT_SIZE = SizeInBytes.valueOf("2MB");
 
-  /** Also limits the entries of one append. */
   private static final SizeInBytes SNAPSHOT_CHUNK_SIZE = SizeInBytes.valueOf("4MB");
 
   /** Fits a part of a snapshot or an entry, with room to spare. */
@@ -45,8 +44,8 @@ final class RatisProperties {
 
   private static final SizeInBytes PREALLOCATED_SIZE = SizeInBytes.valueOf("1MB");
 
-  /** Ratis requires a little more than the entries of one append. */
-  private static final SizeInBytes WRITE_BUFFER_SIZE = SizeInBytes.valueOf("4100KB");
+  /** Far more than Ratis adds to an entry in a message, and again to that on the disk. */
+  private static final int ENTRY_OVERHEAD_BYTES = 16 * 1024;
 
   /** The total size of pending appends. */
   private static final SizeInBytes MAX_PENDING_SIZE = SizeInBytes.valueOf("64MB");
@@ -97,6 +96,7 @@ final class RatisProperties {
     RaftServerConfigKeys.Write.setElementLimit(properties, settings.maxPendingAppends());
     RaftServerConfigKeys.Write.setByteLimit(properties, MAX_PENDING_SIZE);
     setLogProperties(properties);
+    setBufferSizes(properties, settings);
     setSnapshotProperties(properties, settings);
     // no append is repeated with the same call id
     RaftServerConfigKeys.RetryCache.setExpiryTime(
@@ -118,7 +118,15 @@ final class RatisProperties {
         properties, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
     RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SEGMENT_SIZE);
     RaftServerConfigKeys.Log.setPreallocatedSize(properties, PREALLOCATED_SIZE);
-    RaftServerConfigKeys.Log.setWriteBufferSize(properties, WRITE_BUFFER_SIZE);
+  }
+
+  /** Ratis keeps buffers of these sizes all the time, so they just fit the largest entry. */
+  private static void setBufferSizes(RaftProperties properties, RaftSettings settings) {
+    int appendBytes = settings.maxEntryBytes() + ENTRY_OVERHEAD_BYTES;
+    RaftServerConfigKeys.Log.Appender.setBufferByteLimit(
+        properties, SizeInBytes.valueOf(appendBytes));
+    RaftServerConfigKeys.Log.setWriteBufferSize(
+        properties, SizeInBytes.valueOf(appendBytes + ENTRY_OVERHEAD_BYTES));
   }
 
   private static void setSnapshotProperties(RaftProperties properties, RaftSettings settings) {
@@ -133,7 +141,6 @@ final class RatisProperties {
     RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
     RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, true);
     RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, RETRY_POLICY);
-    RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SNAPSHOT_CHUNK_SIZE);
     RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SNAPSHOT_CHUNK_SIZE);
   }
 

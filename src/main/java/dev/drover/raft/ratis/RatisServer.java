@@ -52,6 +52,9 @@ public final class RatisServer implements Closeable {
     SHADED_LOGGER.setLevel(Level.OFF);
     // Ratis must not end the process when the disk fails; the listener is notified instead
     ExitUtils.disableSystemExit();
+    // Each pool of buffers then grows by 128 kB instead of several MB; most messages are tiny.
+    System.getProperties()
+        .putIfAbsent("org.apache.ratis.thirdparty.io.netty.allocator.maxOrder", "4");
     ReconnectingProvider.register();
     NettyProviders.useOnlyJdk(BouncyCastleUtil.class);
   }

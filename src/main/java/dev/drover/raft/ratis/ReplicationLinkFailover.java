@@ -6,6 +6,7 @@ import dev.drover.raft.ReplicaDependencies;
 import dev.drover.raft.engine.ElectionPacer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplicationLinkFailover implements AutoCloseable {
   private final RatisServer ratisServer;
   private final Supplier<@Nullable RatisGroupView> group;
+  private final Supplier<Map<RaftMember, List<String>>> additionalHosts;
   private final ElectionPacer elections;
   private final Duration silenceLimit;
   private final ScheduledExecutorService executor;
@@ -37,6 +39,7 @@ final class ReplicationLinkFailover implements AutoCloseable {
     this.elections = elections;
     this.ratisServer = ratisServer;
     this.group = group;
+    this.additionalHosts = replicaDependencies.additionalHosts();
     this.silenceLimit =
         replicaDependencies.settings().maxElectionTimeout().multipliedBy(3).dividedBy(2);
     this.retryBackoff = new PerMemberBackoff(silenceLimit.multipliedBy(4), new Random());
@@ -56,7 +59,7 @@ final class ReplicationLinkFailover implements AutoCloseable {
     List<RaftMember> silent;
     try {
       ratisServer.updateAddresses();
-      silent = openGroup.silentVoters(silenceLimit);
+      silent = hasSeveralLinks() ? openGroup.silentVoters(silenceLimit) : List.of();
     } catch (RuntimeException e) {
       // the group is closing
       return;
@@ -65,6 +68,10 @@ final class ReplicationLinkFailover implements AutoCloseable {
     if (!elections.isAwaitingResult()) {
       silent.forEach(this::switchLink);
     }
+  }
+
+  private boolean hasSeveralLinks() {
+    return additionalHosts.get().values().stream().anyMatch(hosts -> !hosts.isEmpty());
   }
 
   private void switchLink(RaftMember member) {
