@@ -4,12 +4,22 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.drover.format.DaemonThreads;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The heap of the collector G1, which enlarges it when collections take much time. G1 reduces it
  * only after it has marked all live data, for which a quiet daemon gives it no reason.
  */
 public final class JvmHeap implements Heap {
+
+  /** Fills the young generation eight times, which is G1's number of mixed collections. */
+  private static final int GARBAGE_BYTES = 128 << 20;
+
+  private static final int GARBAGE_ARRAY_BYTES = 32 << 10;
+
+  /** Keeps the compiler from omitting the allocations. */
+  @SuppressWarnings("unused")
+  private volatile byte @Nullable [] garbage;
 
   private JvmHeap() {}
 
@@ -35,7 +45,20 @@ public final class JvmHeap implements Heap {
 
   @Override
   public void beginCollection() {
-    // The call returns only when the collection has ended.
-    DaemonThreads.start("heap-collection", System::gc);
+    DaemonThreads.start("heap-collection", this::collect);
+  }
+
+  /**
+   * A marking frees only regions without any live data. G1 compacts the others, a few at a time,
+   * whenever the young generation is full, which takes a quiet daemon minutes. The second marking
+   * returns these regions.
+   */
+  private void collect() {
+    System.gc();
+    for (int bytes = 0; bytes < GARBAGE_BYTES; bytes += GARBAGE_ARRAY_BYTES) {
+      garbage = new byte[GARBAGE_ARRAY_BYTES];
+    }
+    garbage = null;
+    System.gc();
   }
 }

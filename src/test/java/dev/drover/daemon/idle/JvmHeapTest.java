@@ -29,7 +29,10 @@ class JvmHeapTest {
     private static String growAndShrink(Heap heap) {
       Stream.generate(() -> new byte[1 << 10]).limit(150 << 10).forEach(LIVE_DATA::add);
       assertThat(heap.size()).isGreaterThan(SMALL_BYTES);
-      LIVE_DATA.clear();
+      // What remains is spread over all regions, so that a marking alone frees none.
+      for (int i = 0; i < LIVE_DATA.size(); i++) {
+        LIVE_DATA.set(i, LIVE_DATA.get(i - i % 20));
+      }
       heap.beginCollection();
       await().atMost(Duration.ofMinutes(2)).until(() -> heap.size() < SMALL_BYTES);
       return ManagementFactory.getGarbageCollectorMXBeans().stream()
