@@ -66,6 +66,9 @@ public final class RulesTrialProcess {
         List.of(
             JavaProgram.find(),
             HEAP_LIMIT,
+            // Java would fill a third of that limit with garbage before its first collection.
+            "-Xms48m",
+            "-Xmn16m",
             "-XX:TieredStopAtLevel=1",
             "-XX:CICompilerCount=1",
             "-XX:+UseSerialGC",

@@ -51,6 +51,9 @@ public final class RulesTrial {
   /** The exit code if the new rules work, but stop a service or fence a node. */
   private static final int HARMFUL = 3;
 
+  /** The exit code after SIGKILL, with which the kernel frees memory. */
+  private static final int KILLED = 137;
+
   private RulesTrial() {}
 
   /** Makes all decisions of a trial, and discards them. */
@@ -156,6 +159,10 @@ public final class RulesTrial {
   private static String reason(TimeLimitedProgram.Result result) {
     if (!result.hasExited()) {
       return timeoutMessage();
+    }
+    if (result.exitCode() == KILLED) {
+      return "the process that tries the rules was killed, probably for lack of memory%nhint: a trial needs about 200 MB beside the daemon; free some memory on this machine, and retry"
+          .formatted();
     }
     return result.output().isEmpty()
         ? "the rules were tried in a process that exited with " + result.exitCode()

@@ -1,6 +1,7 @@
 package dev.drover.cli.common;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -105,8 +106,22 @@ class RulesTrialProcessTest {
   }
 
   @Test
-  void daemonSendsBothSnapshotsAndReadsTheVerdict() throws Exception {
-    PlannerLoader.RuleLoader countsLines =
+  void daemonSendsBothSnapshotsAndReadsTheVerdict() {
+    RulesChanges changes = compareBy("grep -c '^{'; exit " + HARMFUL);
+
+    assertEquals("2", changes.text().strip());
+    assertTrue(changes.isHarmful());
+  }
+
+  @Test
+  void killedTrialIsExplainedByALackOfMemory() {
+    assertThatThrownBy(() -> compareBy("cat >/dev/null; kill -KILL $$"))
+        .hasMessageContaining("probably for lack of memory");
+  }
+
+  /** Compares rules with a script in the place of the trial. */
+  private static RulesChanges compareBy(String script) {
+    PlannerLoader.RuleLoader scripted =
         new PlannerLoader.RuleLoader() {
           @Override
           public TransitionPlanner load(Path folder) {
@@ -115,24 +130,20 @@ class RulesTrialProcessTest {
 
           @Override
           public List<String> trialCommand() {
-            return List.of("sh", "-c", "grep -c '^{'; exit " + HARMFUL);
+            return List.of("sh", "-c", script);
           }
         };
     PlannerLoader loader =
         new PlannerLoader(
-            Path.of("rules"), countsLines, new DaemonLogger(new PrintWriter(Writer.nullWriter())));
+            Path.of("rules"), scripted, new DaemonLogger(new PrintWriter(Writer.nullWriter())));
     ClusterStateSnapshot empty = ClusterStateSnapshot.empty();
 
-    RulesChanges changes =
-        loader.compareRules(
-            empty,
-            Map.of(),
-            RulesTrial.readState(empty),
-            new NodeLossRehearsal(List.of("a"), List.of()),
-            Instant.EPOCH);
-
-    assertEquals("2", changes.text().strip());
-    assertTrue(changes.isHarmful());
+    return loader.compareRules(
+        empty,
+        Map.of(),
+        RulesTrial.readState(empty),
+        new NodeLossRehearsal(List.of("a"), List.of()),
+        Instant.EPOCH);
   }
 
   private static TimeLimitedProgram.Result runTrial(Map<String, String> rules) throws Exception {
