@@ -8,7 +8,8 @@
 
 archive=$cache/drover.jsa
 archived=$cache/drover.archived # what the last attempt to create an archive was for, so that a failure is not repeated
-daemon_archive=$cache/daemon.jsa # only training.sh creates it
+# only training.sh creates these
+daemon_archive=$cache/daemon.jsa witness_archive=$cache/witness.jsa worker_archive=$cache/worker.jsa
 remembered=$cache/drover.java
 huge_page_modes=/sys/kernel/mm/transparent_hugepage/enabled
 
@@ -88,18 +89,32 @@ is_archived() {
   [ -r "$archived" ] && read -r last <"$archived" && [ "$last" = "$(identity "$jar" "$java")" ]
 }
 
-# runs the daily commands to find the classes that they need, and archives them; without an archive a start is only slower
-dump() {
+# run_training OPTION: runs the daily commands, or another training, with an option that makes Java record the classes
+run_training() {
   # shellcheck disable=SC2086 # options are words
-  set -- $quick $permissions -Ddrover.home="$home" -cp "$jar" "dev.drover.cli.training.${training_class:-ClassArchiveTraining}" "$cache"
+  "$java" "$1" $quick $permissions -Ddrover.home="$home" -cp "$jar" \
+    "dev.drover.cli.training.${training_class:-ClassArchiveTraining}" "$cache"
+}
+
+# archive_classes LIST FILE: creates a complete archive, because one based on Java's own archive leaves out classes of an old
+# format, such as picocli
+archive_classes() {
+  # shellcheck disable=SC2086 # options are words
+  "$java" -Xshare:dump $dump_options $permissions -XX:SharedClassListFile="$1" -XX:SharedArchiveFile="$2" -jar "$jar"
+}
+
+# archives the classes that a training needs; without an archive a start is only slower
+dump() {
   if [ "$version" -ge 25 ]; then
     # also contains linked classes
-    "$java" -XX:AOTCacheOutput="$archive.part" "$@"
+    run_training -XX:AOTCacheOutput="$archive.part"
   else
-    "$java" -XX:DumpLoadedClassList="$archive.list" "$@" &&
-      # a complete archive, because one based on Java's own archive leaves out classes of an old format, such as picocli
-      "$java" -Xshare:dump -XX:SharedClassListFile="$archive.list" -XX:SharedArchiveFile="$archive.part" -jar "$jar"
+    run_training -XX:DumpLoadedClassList="$archive.list" && archive_classes "$archive.list" "$archive.part"
   fi >/dev/null 2>&1 && [ -s "$archive.part" ] && mv -f "$archive.part" "$archive"
+}
+
+remove_archives_of_daemons() {
+  rm -f "$daemon_archive" "$witness_archive" "$worker_archive"
 }
 
 # The old archive stays until the new one is complete. An attempt that a signal has ended is repeated by the next command
@@ -109,10 +124,11 @@ create_archive() {
   dump || dumped=$?
   rm -f "$archive.list" "$archive.part"
   case $dumped in
-    0) rm -f "$daemon_archive" ;;
+    0) ;;
     129 | 130 | 143) return 0 ;; # SIGHUP, SIGINT and SIGTERM
-    *) rm -f "$archive" "$daemon_archive" ;;
+    *) rm -f "$archive" ;;
   esac
+  remove_archives_of_daemons
   identity "$jar" "$java" >"$archived"
 }
 
@@ -126,9 +142,11 @@ no_cgroups=-XX:-UseContainerSupport
 # FORK needs no helper either, but copies the page tables of the daemon for each agent call. Java 25 deprecates VFORK.
 # Since 24, Java warns of libraries that load native code or use Unsafe. An archive fits only the permissions of its creation
 choose_version_options() {
-  no_spawn_helper=-Djdk.lang.Process.launchMechanism=VFORK permissions=
+  no_spawn_helper=-Djdk.lang.Process.launchMechanism=VFORK permissions= dump_options=
   [ "$version" -lt 24 ] || permissions='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow'
   [ "$version" -lt 25 ] || no_spawn_helper=-Djdk.lang.Process.launchMechanism=FORK
+  # Unless it is told otherwise, Java creates an archive without its compiler
+  [ "$version" -lt 25 ] || dump_options="-Xmixed $quick_compiler"
 }
 
 # options for --profile: a young generation so large that no object is copied during a decision. The heap takes half of
@@ -159,13 +177,43 @@ choose_daemon_collector() {
       -XX:+UseSerialGC | -XX:+UseParallelGC | -XX:+UseZGC | -XX:+UseShenandoahGC) return ;;
     esac
   done
-  collector='-XX:+UseG1GC -XX:ParallelGCThreads=2 -XX:+ExplicitGCInvokesConcurrent -XX:MinHeapFreeRatio=30 -XX:MaxHeapFreeRatio=35'
-  collector="$collector -XX:-G1UseAdaptiveIHOP -XX:InitiatingHeapOccupancyPercent=75"
+  collector='-XX:+UseG1GC -XX:ParallelGCThreads=2 -XX:+ExplicitGCInvokesConcurrent -XX:-G1UseAdaptiveIHOP'
+  collector="$collector $heap_shares"
   # The facts of a decision outlive several collections, so a larger heap hardly makes these cheaper. With its default goal for
   # their share of the time, G1 would nevertheless grow the heap to its limit
   collector="$collector -XX:GCTimeRatio=1"
   # So the facts move to the old generation at once, instead of being copied by each collection. A small young one then suffices
-  collector="$collector -XX:MaxTenuringThreshold=0 -XX:MaxNewSize=16m"
+  collector="$collector -XX:MaxTenuringThreshold=0 -XX:MaxNewSize=$young_size"
+  # Few references change while that fills. The thread that scans them in advance would wake up 20 times a second
+  [ "$version" -lt 25 ] || collector="$collector -XX:+UnlockDiagnosticVMOptions -XX:-G1UseConcRefinement"
+}
+
+# whether the arguments of a daemon select the site file of a witness. A wrong answer costs only memory or time
+is_witness() {
+  site=${DROVER_SITE:-/etc/drover/site.yaml} previous=
+  for argument; do
+    [ "$previous" != --site ] || site=$argument
+    case $argument in
+      --site=*) site=${argument#*=} ;;
+    esac
+    previous=$argument
+  done
+  [ -f "$site" ] && grep -Eqs "^role: *[\"']?witness" -- "$site"
+}
+
+# Only members decide. The other roles need a smaller heap, and fewer classes
+choose_role_options() {
+  initial_heap=16m young_size=4m
+  heap_shares='-XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=20 -XX:InitiatingHeapOccupancyPercent=90'
+  if [ "$1" = worker ] || [ "$1" = agent ]; then
+    role_archive=$worker_archive
+  elif is_witness "$@"; then
+    role_archive=$witness_archive
+  else
+    initial_heap=48m young_size=16m role_archive=$daemon_archive
+    heap_shares='-XX:MinHeapFreeRatio=30 -XX:MaxHeapFreeRatio=35 -XX:InitiatingHeapOccupancyPercent=75'
+  fi
+  [ -r "$role_archive" ] || role_archive=$daemon_archive
 }
 
 # whether an argument is a cluster file or a CIB with so many primitives that its exploration takes minutes. Pipes are not read
@@ -191,17 +239,22 @@ choose_options() {
   options=$quick
   case ${1:-} in
     daemon | witness | worker | agent)
+      choose_role_options "$@"
       choose_daemon_collector
-      options="$quick_compiler $collector -Xms48m -Xmx${DROVER_HEAP:-512m}"
+      options="$quick_compiler $collector -Xms$initial_heap -Xmx${DROVER_HEAP:-512m}"
       # otherwise the loading of classes causes a dozen collections during the start
       options="$options -XX:MetaspaceSize=128m"
       options="$options -XX:ReservedCodeCacheSize=32m -Xss512k -XX:+ExitOnOutOfMemoryError"
       options="$options $no_cgroups $no_spawn_helper"
+      # Java would keep its statistics in a file, which the kernel writes to the disk twice a minute
+      options="$options -XX:-UsePerfData"
+      # returns what the compiler and the collector have freed; not every update of Java 17 and 21 knows the option
+      [ "$version" -lt 25 ] || options="$options -XX:TrimNativeHeapInterval=60000"
       # On two cores, Java 25 runs the background tasks of all libraries on one thread, where Java 17 starts one for each
       [ "$version" -lt 25 ] || options="$options -Djava.util.concurrent.ForkJoinPool.common.parallelism=8"
       # the process that tries new rules uses the archive of commands, which has the compiler
       export DROVER_COMMAND_ARCHIVE="$archive"
-      [ ! -r "$daemon_archive" ] || archive=$daemon_archive
+      [ ! -r "$role_archive" ] || archive=$role_archive
       # each arena of the C library keeps memory that was freed
       export MALLOC_ARENA_MAX=2 ;;
     explore)

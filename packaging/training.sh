@@ -1,11 +1,18 @@
 # Creates larger archives of classes than a first command has time for. launcher.sh reads this file if DROVER_TRAINING is `full`,
-# which the scripts of the packages set. The archive of commands then has the compiler of rules too. Daemons get an archive of their
-# own, because all of an archive becomes private memory when Java moves it to a random address.
+# which the scripts of the packages set. The archive of commands then has the compiler of rules too. Each role of a daemon gets an
+# archive of its own, because all of an archive becomes private memory when Java moves it to a random address.
 #
 # A failure only leaves Drover slower: commands get the short training, and daemons the archive of commands.
 # shellcheck shell=sh
 
 training_timeout=300
+
+# The packages that a role needs little or not at all. Java loads a class that is not in its archive from the jar, which costs only
+# time. No service waits for the start of a witness, so its archive has only libraries
+unused_by_witnesses='org/(bouncycastle|drools|kie|mvel2)|dev/drover'
+unused_by_workers='org/(bouncycastle|drools|kie|mvel2|apache/ratis)'
+unused_by_workers="$unused_by_workers|dev/drover/(policy|rules|model/fact|scheduler|explanation|verification|simulator|analysis)"
+unused_by_workers="$unused_by_workers|dev/drover/(raft|controller|recording|daemon/(command|leader|membership|noquorum|pair|readiness))"
 
 # Java 17 archives no class of a signed jar, and crashes if the list of classes has a lambda that depends on one
 omit_lambdas_of_signed_jars() {
@@ -21,13 +28,29 @@ confined_java() {
     "$no_cgroups" -Xmx512m -Duser.home="$work" -Djava.io.tmpdir="$work" "$@" </dev/null
 }
 
-# train CLASS FILE: archives the classes that a training loads. It runs in a temporary directory
+# archive_role UNUSED FILE: archives the classes of the last training, except those in some packages
+archive_role() {
+  grep -Ev "($1)/" "$archive.list" >"$work/role.list" &&
+    archive_classes "$work/role.list" "$work/role.jsa" && [ -s "$work/role.jsa" ] && mv -f "$work/role.jsa" "$2"
+}
+
+# The archives of witnesses and worker nodes are parts of that of members
+dump_daemons() {
+  dump || return
+  # an archive with linked classes comes without their list
+  if [ -e "$archive.list" ] || (cache=$(mktemp -d "$work/list.XXXXXX") && run_training -XX:DumpLoadedClassList="$archive.list"); then
+    archive_role "$unused_by_witnesses" "$witness_archive" || :
+    archive_role "$unused_by_workers" "$worker_archive" || :
+  fi >/dev/null 2>&1
+}
+
+# train CLASS FUNCTION FILE: lets a function archive the classes that a training loads. It runs in a temporary directory
 train() {
   work=$(mktemp -d "$cache/training.XXXXXX") || return
   (
     real_java=$java java=confined_java training_class=$1 cache=$work archive=$work/archive
-    dump
-  ) && mv -f "$work/archive" "$2"
+    "$2"
+  ) && mv -f "$work/archive" "$3"
   trained=$?
   rm -rf "$work"
   return "$trained"
@@ -39,10 +62,11 @@ train_fully() {
   if ! is_archived; then
     # if this is interrupted, the next command creates the short archive
     trap '[ -e "$archive" ] || rm -f "$archived"; exit 1' HUP INT TERM
-    rm -f "$archive" "$daemon_archive"
+    rm -f "$archive"
+    remove_archives_of_daemons
     identity "$jar" "$java" >"$archived"
   fi
-  train EditTraining "$archive" || [ -e "$archive" ] || rm -f "$archived"
+  train EditTraining dump "$archive" || [ -e "$archive" ] || rm -f "$archived"
   is_archived || { lock; create_archive; unlock; }
-  train DaemonTraining "$daemon_archive" || :
+  train DaemonTraining dump_daemons "$daemon_archive" || :
 }

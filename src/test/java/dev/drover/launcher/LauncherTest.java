@@ -30,6 +30,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag(TestLevel.REAL)
 class LauncherTest {
+  private static final String DAEMON_CLASS = "dev/drover/daemon/NodeRuntime";
+  private static final String LOG_CLASS = "org/apache/ratis/server/RaftServer";
+  private static final String RULE_CLASS = "org/drools/core/WorkingMemory";
+
   private static final String FAKE_JAVA =
       """
       #!/bin/sh
@@ -39,10 +43,14 @@ class LauncherTest {
           -Xshare:dump) [ ! -e "${0%/bin/java}/interruption" ] || . "${0%/bin/java}/interruption" ;;
           *Training) [ ! -e "${0%/bin/java}/broken-${argument##*.}" ] || exit 1 ;;
           -version) echo 'openjdk version "VERSION"' >&2; exit 0 ;;
+          -XX:DumpLoadedClassList=*) echo CLASSES | tr ' ' '\\n' >"${argument#*=}" ;;
+          -XX:SharedClassListFile=*) list=${argument#*=} ;;
+          -XX:SharedArchiveFile=*/role.jsa) cp "$list" "${argument#*=}" ;;
           -XX:SharedArchiveFile=*.part | -XX:AOTCacheOutput=*) [ -e "${0%/bin/java}/broken" ] || echo classes >"${argument#*=}" ;;
         esac
       done
-      """;
+      """
+          .replace("CLASSES", String.join(" ", DAEMON_CLASS, LOG_CLASS, RULE_CLASS));
 
   @TempDir private Path temp;
   private Path home;
@@ -213,15 +221,44 @@ class LauncherTest {
         .contains("-XX:SharedArchiveFile=" + archive().resolveSibling("daemon.jsa"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"17.0.1", "25"})
+  void witnessAndWorkerGetOnlyTheClassesThatTheyNeed(String version) throws Exception {
+    createFakeJava(version);
+    trainFully();
+    Path witness = Files.writeString(temp.resolve("witness.yaml"), "role: witness\n");
+    Path member =
+        Files.writeString(temp.resolve("member.yaml"), "role: member\nmembers:\n- role: witness\n");
+
+    start("daemon", "--site", member.toString());
+    assertThat(lastCall()).contains("daemon.jsa");
+    start("daemon", "--site", witness.toString());
+    assertThat(archivedClasses()).containsExactly(LOG_CLASS);
+    start("daemon", "--site=" + witness);
+    assertThat(archivedClasses()).containsExactly(LOG_CLASS);
+    start(Path.of("env"), "DROVER_SITE=" + witness, home + "/drover", "daemon");
+    assertThat(archivedClasses()).containsExactly(LOG_CLASS);
+    start("worker");
+    assertThat(archivedClasses()).containsExactly(DAEMON_CLASS);
+  }
+
+  /** Returns the classes in the archive of the last start. */
+  private List<String> archivedClasses() throws IOException {
+    return Files.readAllLines(
+        Path.of(lastCall().replaceFirst(".*-XX:SharedArchiveFile=(\\S+).*", "$1")));
+  }
+
   @Test
   void outdatedArchiveOfDaemonsGivesWayToThatOfCommands() throws Exception {
     trainFully();
     createJar(Instant.now().plusSeconds(60));
 
     start("status");
-    start("daemon");
 
-    assertThat(lastCall()).contains("-XX:SharedArchiveFile=" + archive());
+    for (String node : List.of("daemon", "worker")) {
+      start(node);
+      assertThat(lastCall()).contains("-XX:SharedArchiveFile=" + archive());
+    }
   }
 
   @Test
