@@ -151,7 +151,8 @@ final class ExplanationContext implements ExplainedDecision {
         resourcesById.put(resource.id(), resource);
         Stream.of(resource.id(), resource.baseName())
             .distinct()
-            .forEach(name -> resourcesByName.computeIfAbsent(name, first -> new ArrayList<>()).add(resource));
+            .forEach(name ->
+                resourcesByName.computeIfAbsent(name, first -> new ArrayList<>()).add(resource));
         resource.members().forEach(member -> parents.put(member.id(), resource.id()));
       }
     }

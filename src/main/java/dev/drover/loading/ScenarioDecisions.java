@@ -1,12 +1,12 @@
 package dev.drover.loading;
 
-import dev.drover.scheduler.IdlePeriodScheduler;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.rules.DecisionTimeLimit;
 import dev.drover.model.plan.Decision.Derivation;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.DecisionDetail;
+import dev.drover.scheduler.IdlePeriodScheduler;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.preview.DecisionFunction;
 import dev.drover.simulator.scenario.Expectation;
@@ -74,14 +74,16 @@ public final class ScenarioDecisions {
   private static TransitionPlanner explainingOnDemand(Scheduler scheduler) {
     TransitionPlanner plain = create(scheduler, false);
     TransitionPlanner explaining = create(scheduler, true);
-    BiFunction<ClusterState, Instant, ExecutableDecision> decisions = (state, now) -> {
-      ExecutableDecision executable = plain.plan(state, now);
-      return executable.withDecision(
-          executable
-              .decision()
-              .withDerivations(
-                  new LazyDerivations(() -> explaining.plan(state, now).decision().derivations())));
-    };
+    BiFunction<ClusterState, Instant, ExecutableDecision> decisions =
+        (state, now) -> {
+          ExecutableDecision executable = plain.plan(state, now);
+          return executable.withDecision(
+              executable
+                  .decision()
+                  .withDerivations(
+                      new LazyDerivations(
+                          () -> explaining.plan(state, now).decision().derivations())));
+        };
     return new Planner(decisions, plain::keepsPlanUntil);
   }
 

@@ -1,10 +1,10 @@
 package dev.drover.scheduler;
 
-import dev.drover.model.fact.StartNotBefore;
 import dev.drover.model.fact.CurrentTime;
 import dev.drover.model.fact.LastNodeAttribute;
 import dev.drover.model.fact.NodeMembership;
 import dev.drover.model.fact.Signer;
+import dev.drover.model.fact.StartNotBefore;
 import dev.drover.model.fact.TrueSince;
 import dev.drover.model.status.ClockLag;
 import dev.drover.model.status.ClusterMemory;

@@ -22,7 +22,8 @@ record FinishedDecision(
     ClockDependence clockDependence,
     Function<Decision, ExecutableDecision> execution) {
   FinishedDecision withDecision(Decision other) {
-    return new FinishedDecision(other, input, conclusions, scoreHistory, clockDependence, execution);
+    return new FinishedDecision(
+        other, input, conclusions, scoreHistory, clockDependence, execution);
   }
 
   ExecutableDecision makeExecutable() {

@@ -1,10 +1,5 @@
 package dev.drover.scheduler;
 
-import java.util.HashMap;
-import java.util.Map;
-import dev.drover.model.status.ClusterMemory.Location;
-import dev.drover.model.status.ClusterMemory;
-import org.jspecify.annotations.Nullable;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.TimeSettings;
 import dev.drover.model.plan.Action;
@@ -14,6 +9,8 @@ import dev.drover.model.plan.TimedWaits;
 import dev.drover.model.signer.HandoverWait;
 import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.signer.SignerRecord;
+import dev.drover.model.status.ClusterMemory;
+import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.scheduler.signer.StateWithoutBlocks;
@@ -23,11 +20,14 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides for a simulation, without running the rules for each minute or block of a period in which
@@ -119,8 +119,8 @@ public final class IdlePeriodScheduler {
   private StateWithoutBlocks keyOf(ClusterState state) {
     ClusterMemory memory = state.status().memory();
     Map<String, Location> locations = new HashMap<>(memory.locations());
-    locations.replaceAll(
-        (resource, last) -> new Location(last.role(), last.node(), last.since(), null, last.moves()));
+    locations.replaceAll((resource, last) ->
+        new Location(last.role(), last.node(), last.since(), null, last.moves()));
     ClusterState withoutReasons = state.withMemory(memory.withLocations(locations));
     return mayCompareEnds()
         ? StateWithoutBlocks.of(withoutReasons, settings.signers)

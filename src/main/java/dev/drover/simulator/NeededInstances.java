@@ -1,7 +1,5 @@
 package dev.drover.simulator;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Score;
 import dev.drover.model.config.CheckConfig;
@@ -10,6 +8,8 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**

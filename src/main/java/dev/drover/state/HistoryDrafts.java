@@ -1,10 +1,10 @@
 package dev.drover.state;
 
-import java.util.Collections;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.ResourceHistory;
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +42,8 @@ final class HistoryDrafts {
     }
   }
 
-  private static final IndexedHistories NONE = new IndexedHistories(List.of(), Collections.emptyMap());
+  private static final IndexedHistories NONE =
+      new IndexedHistories(List.of(), Collections.emptyMap());
 
   /** The histories, except as far as {@link #opened} has them. */
   private IndexedHistories original = NONE;

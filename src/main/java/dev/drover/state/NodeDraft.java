@@ -192,10 +192,7 @@ public final class NodeDraft implements NodeFlags {
 
   /** Records an operation; it replaces the one with the same id. */
   public void recordOperation(String resource, @Nullable AgentId agent, OperationRecord operation) {
-    histories
-        .findOrAdd(resource, agent)
-        .operations()
-        .put(operation.id(), operation);
+    histories.findOrAdd(resource, agent).operations().put(operation.id(), operation);
   }
 
   public void removeOperations(String resource, Predicate<OperationRecord> which) {
@@ -312,7 +309,8 @@ public final class NodeDraft implements NodeFlags {
    */
   public void clearExceptFailedInMaintenanceAnd(Predicate<String> isKept) {
     Map<String, String> failCounts = FailCount.attributesOf(this::isUnmanaged, attributes);
-    List<String> failed = histories.all().keySet().stream().filter(this::isFailedInMaintenance).toList();
+    List<String> failed =
+        histories.all().keySet().stream().filter(this::isFailedInMaintenance).toList();
     clearExceptLockedAnd(isKept.or(failed::contains));
     attributes.putAll(failCounts);
     for (String resource : failed) {
@@ -329,7 +327,8 @@ public final class NodeDraft implements NodeFlags {
 
   /** Does the same as {@link #clearExceptLocked}, but keeps further histories. */
   public void clearExceptLockedAnd(Predicate<String> isKept) {
-    histories.all()
+    histories
+        .all()
         .entrySet()
         .removeIf(each -> !isLocked(each.getValue()) && !isKept.test(each.getKey()));
     if (!claims(any -> true).isEmpty()) {
@@ -356,7 +355,8 @@ public final class NodeDraft implements NodeFlags {
                 .operations()
                 .values()
                 .removeIf(operation -> operation.runningTask() == Task.MIGRATE_FROM));
-    histories.all()
+    histories
+        .all()
         .entrySet()
         .removeIf(each ->
             !isLocked(each.getValue())
@@ -387,7 +387,8 @@ public final class NodeDraft implements NodeFlags {
       clearExceptFailedInMaintenanceAnd(name -> false);
       return;
     }
-    histories.all()
+    histories
+        .all()
         .entrySet()
         .removeIf(each ->
             !running.contains(each.getKey())

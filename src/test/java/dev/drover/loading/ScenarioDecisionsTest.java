@@ -157,16 +157,16 @@ class ScenarioDecisionsTest {
                     ::formatted)
             .collect(Collectors.joining("\n"));
     return """
-        scenario: many
-        cluster:
-          nodes: [a, b, c]
-          resources:
-            - {primitive: power, agent: "stonith:fence_apc", parameters: {pcmk_host_list: a b c}}
-        %s
-        steps:
-          - when: [fails: {resource: web0, operation: start}]
-          - when: [loses-power: b]
-        """
+    scenario: many
+    cluster:
+      nodes: [a, b, c]
+      resources:
+        - {primitive: power, agent: "stonith:fence_apc", parameters: {pcmk_host_list: a b c}}
+    %s
+    steps:
+      - when: [fails: {resource: web0, operation: start}]
+      - when: [loses-power: b]
+    """
         .formatted(resources);
   }
 }

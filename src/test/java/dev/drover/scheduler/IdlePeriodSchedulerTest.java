@@ -1,6 +1,5 @@
 package dev.drover.scheduler;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -13,6 +12,7 @@ import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.status.ClusterState;
 import dev.drover.policy.Sweeps;
+import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.exploration.StartingPoint;
@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the decisions of idle periods with those that the rules make each time. */
 class IdlePeriodSchedulerTest {

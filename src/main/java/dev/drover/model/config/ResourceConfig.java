@@ -1,10 +1,10 @@
 package dev.drover.model.config;
 
-import java.util.ArrayList;
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.fact.ValueParser;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.drover.model.plan;
 
-import java.util.ArrayList;
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -1,6 +1,5 @@
 package dev.drover.simulator.cluster;
 
-import org.jspecify.annotations.Nullable;
 import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.model.Role;
 import dev.drover.model.plan.Action;
@@ -16,6 +15,7 @@ import dev.drover.state.OperationHistoryWriter.HistoryEntry;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates resource agents on the simulated machines. They report the real state of services, and

@@ -1,9 +1,9 @@
 package dev.drover.simulator.cluster;
 
-import java.util.Collections;
 import dev.drover.model.Role;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

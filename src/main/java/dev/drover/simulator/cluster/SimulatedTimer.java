@@ -1,15 +1,15 @@
 package dev.drover.simulator.cluster;
 
-import java.util.Collections;
-import java.util.TreeSet;
-import java.util.SortedSet;
-import java.util.List;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** Holds the tasks of a simulation by virtual time, and those of equal time in order of arrival. */
 public final class SimulatedTimer {

@@ -1,9 +1,9 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.StatedWitnesses;
+import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
