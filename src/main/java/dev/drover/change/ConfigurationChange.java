@@ -118,12 +118,20 @@ public final class ConfigurationChange {
       return status == Status.APPLIED || status == Status.SIMULATED;
     }
 
-    /** Returns whether the preview showed that this change makes a defeated request. */
+    /**
+     * Returns whether this change makes a defeated request. If its preview has ended too early to
+     * show that, each request about its subjects counts.
+     */
     public boolean hasMade(DefeatedRequest request) {
       return isChange()
           && !request.isSigning()
           && preview != null
-          && request.isAmong(preview.defeated());
+          && (request.isAmong(preview.defeated())
+              || (isIncomplete(preview) && request.concerns(subjects)));
+    }
+
+    private static boolean isIncomplete(ChangePreview preview) {
+      return preview.forecast() != null && preview.forecast().uncertainty() != null;
     }
 
     /** Returns whether a signer waits that the change names, or any if it names no resource. */

@@ -132,7 +132,7 @@ final class MemberParts {
     MessageSender sender = messaging.sender();
 
     disk = new DiskMonitor(site.dataFolder(), context.monotonicClock(), environment::probeDisk);
-    context.nodes().writeOnlyIf(disk::isWritable);
+    context.nodes().writeOnlyIf(disk::isWritable, () -> disk.confirm().isDone());
     VotePromise promise =
         new VotePromise(environment.runtimeFolder(), site.dataFolder(), context.logger());
     membership =
@@ -212,6 +212,7 @@ final class MemberParts {
             nodeWorker,
             fencing,
             networkCheck,
+            disk,
             messaging.protocolVersions(),
             new PairSchedules(
                 context,

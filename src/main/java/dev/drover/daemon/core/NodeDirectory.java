@@ -24,6 +24,7 @@ public final class NodeDirectory {
   private volatile SiteConfiguration site;
   private volatile boolean isStored = true;
   private volatile BooleanSupplier isWritable = () -> true;
+  private volatile BooleanSupplier isConfirmed = () -> true;
 
   /** Creates a directory that has read no file. */
   NodeDirectory(SiteConfiguration site, DaemonLogger logger) {
@@ -126,13 +127,20 @@ public final class NodeDirectory {
     return isStored;
   }
 
-  /** Postpones writes to {@link #ensureStored} while they might block the event loop. */
-  public void writeOnlyIf(BooleanSupplier isWritable) {
+  /**
+   * Postpones writes to {@link #ensureStored} while they might block the event loop.
+   *
+   * @param isConfirmed whether the disk cannot have hung unnoticed; if it can, this has it tested
+   */
+  public void writeOnlyIf(BooleanSupplier isWritable, BooleanSupplier isConfirmed) {
     this.isWritable = isWritable;
+    this.isConfirmed = isConfirmed;
   }
 
   private void store(NodeList list) {
-    if (!isWritable.getAsBoolean()) {
+    // A removed node exits, and has no later chance to write.
+    boolean mayWait = list.keeps(site.node(), site.nodeList());
+    if (!isWritable.getAsBoolean() || (mayWait && !isConfirmed.getAsBoolean())) {
       isStored = false;
       return;
     }

@@ -65,7 +65,10 @@ public final class DiskMonitor {
   private boolean isResting;
   private boolean hasJustWoken;
 
-  /** Counted from the end of the first probe after a rest. */
+  /** False from the beginning of a rest until a probe after it has succeeded. */
+  private boolean isConfirmed = true;
+
+  /** Counted from the end of the first probe after a rest, unless that was fast. */
   private int secondsSinceRest = FAILURE_SECONDS;
 
   /**
@@ -108,6 +111,7 @@ public final class DiskMonitor {
     boolean wasResting = isResting;
     isResting = secondsWithoutActivity > REST_SECONDS;
     hasJustWoken = wasResting && !isResting;
+    isConfirmed &= !isResting;
     if (wasResting || isResting) {
       secondsSinceRest = 0;
     } else if (secondsSinceRest > 0 || !isProbing) {
@@ -118,6 +122,18 @@ public final class DiskMonitor {
   /** Notes that something happens for which the cluster may need this disk. */
   public synchronized void noteActivity() {
     secondsWithoutActivity = 0;
+  }
+
+  /**
+   * Ends a rest with a probe, and completes on any thread when that has succeeded. The result is
+   * complete already unless the disk may have hung unnoticed.
+   */
+  public synchronized CompletableFuture<Void> confirm() {
+    if (isConfirmed) {
+      return CompletableFuture.completedFuture(null);
+    }
+    noteActivity();
+    return awaitWritable();
   }
 
   /** Returns whether the last check has ended a rest. */
@@ -157,6 +173,10 @@ public final class DiskMonitor {
     error = failure == null ? null : String.valueOf(failure.getMessage());
     fastProbes = hasSucceeded && secondsWithoutSuccess == 0 ? fastProbes + 1 : 0;
     isRecovering &= fastProbes < FAST_PROBES && secondsWithoutProblem < MAX_RECOVERY_SECONDS;
+    if (fastProbes > 0 && hasJustWoken) {
+      secondsSinceRest = FAILURE_SECONDS;
+    }
+    isConfirmed |= hasSucceeded && secondsWithoutActivity <= REST_SECONDS;
     secondsWithoutSuccess = hasSucceeded ? 0 : secondsWithoutSuccess;
     if (hasSucceeded && !isRecovering) {
       CompletableFuture<Void> success = nextSuccess;

@@ -3,6 +3,7 @@ package dev.drover.daemon.pair;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.FencerPosition;
+import dev.drover.daemon.membership.DiskMonitor;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.recording.Decider;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
@@ -19,6 +20,7 @@ final class PartnerFencings {
   private final ReplicatedState replicatedState;
   private final ClusterRules rules;
   private final PairSchedules schedules;
+  private final DiskMonitor disk;
   private final Predicate<String> isPartner;
   private final Consumer<FencingRecord> onFailedFencing;
 
@@ -27,12 +29,14 @@ final class PartnerFencings {
       ReplicatedState replicatedState,
       ClusterRules rules,
       PairSchedules schedules,
+      DiskMonitor disk,
       Predicate<String> isPartner,
       Consumer<FencingRecord> onFailedFencing) {
     this.context = context;
     this.replicatedState = replicatedState;
     this.rules = rules;
     this.schedules = schedules;
+    this.disk = disk;
     this.isPartner = isPartner;
     this.onFailedFencing = onFailedFencing;
   }
@@ -57,6 +61,7 @@ final class PartnerFencings {
         () -> replicatedState.current().state(),
         // A member without a log fences nobody.
         hasNoLog ? schedules.withoutRace(FencerPosition.CONNECTED) : schedules.timingFor(peer),
+        disk::confirm,
         retryWhenReachable,
         onPoweredOff,
         onFailedFencing);

@@ -9,6 +9,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.NodeWorker;
+import dev.drover.daemon.membership.DiskMonitor;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.NetworkCheck;
 import dev.drover.daemon.membership.StartupLogSelection;
@@ -67,6 +68,7 @@ public final class TwoMemberFailover implements PairFailover {
       NodeWorker nodeWorker,
       FencingService fencingService,
       NetworkCheck networkCheck,
+      DiskMonitor disk,
       NodeProtocolVersions versions,
       PairSchedules schedule,
       PausableLeadership leadership,
@@ -81,7 +83,7 @@ public final class TwoMemberFailover implements PairFailover {
     this.isClosed = isClosed;
     this.fencings =
         new PartnerFencings(
-            context, replicatedState, rules, schedule, this::isPartner, onFailedFencing);
+            context, replicatedState, rules, schedule, disk, this::isPartner, onFailedFencing);
     facts =
         new FailoverFacts(context, replicatedState, membership, nodeWorker, versions, leadership);
     contact = new ContactRecorder(context, log, nodeWorker);

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -41,6 +42,7 @@ final class TwoMemberFencing {
   private final TransitionPlanner planner;
   private final Supplier<ClusterState> knownState;
   private final FencingTiming timing;
+  private final Supplier<CompletableFuture<Void>> confirmDisk;
   private final Consumer<Runnable> retryWhenReachable;
   private final BiConsumer<String, String> onPoweredOff;
   private final Consumer<FencingRecord> onFailure;
@@ -62,6 +64,7 @@ final class TwoMemberFencing {
    *
    * @param knownState the last known state, in which the member is not lost yet. A member that
    *     keeps restarting still commits changes
+   * @param confirmDisk completes when this member knows that its disk has not hung unnoticed
    * @param retryWhenReachable runs the next attempt once this node reaches its network
    * @param onPoweredOff receives what the device has done, and how it is known that the member is
    *     off
@@ -73,6 +76,7 @@ final class TwoMemberFencing {
       TransitionPlanner planner,
       Supplier<ClusterState> knownState,
       FencingTiming timing,
+      Supplier<CompletableFuture<Void>> confirmDisk,
       Consumer<Runnable> retryWhenReachable,
       BiConsumer<String, String> onPoweredOff,
       Consumer<FencingRecord> onFailure) {
@@ -81,6 +85,7 @@ final class TwoMemberFencing {
     this.planner = planner;
     this.knownState = knownState;
     this.timing = timing;
+    this.confirmDisk = confirmDisk;
     this.retryWhenReachable = retryWhenReachable;
     this.onPoweredOff = onPoweredOff;
     this.onFailure = onFailure;
@@ -129,6 +134,12 @@ final class TwoMemberFencing {
   /** Asks the rules whether the member is to be fenced, and does so. */
   void start() {
     if (isEnded) {
+      return;
+    }
+    // With a hung disk, this member would turn off the only one that can continue.
+    CompletableFuture<Void> disk = confirmDisk.get();
+    if (!disk.isDone()) {
+      var unused = disk.thenRun(() -> context.loop().execute(this::start));
       return;
     }
     ClusterState state = stateWithPeerLost();

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Tests which fencing the survivor of two members requests. */
@@ -47,6 +48,7 @@ class TwoMemberFencingTest {
               requests.add(assignment);
               return Duration.ZERO;
             },
+            () -> CompletableFuture.completedFuture(null),
             Runnable::run,
             (action, reason) -> {},
             failure -> {})

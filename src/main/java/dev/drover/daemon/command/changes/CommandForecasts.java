@@ -83,10 +83,9 @@ public final class CommandForecasts {
       LeaderCommandContext request,
       Consumer<ChangeEffect> then) {
     String basis = stored.forecastBasis(request.state());
-    // Commands that wait poll the present state, and could never finish without its decision.
     compute(
         after,
-        after.equals(request.state()) ? ForecastScope.FULL : scope,
+        scope,
         advice,
         request,
         effect ->
@@ -170,7 +169,9 @@ public final class CommandForecasts {
     LiveCluster cluster = reader.read(request.leader());
     Instant now = context.clock().instant();
     boolean isBrief = scope == ForecastScope.BRIEF;
-    Duration duration = isBrief ? PreviewLimit.BRIEF : PreviewLimit.FULL;
+    // Commands that wait poll the present state, and could never finish without its decision.
+    Duration duration =
+        isBrief && !after.equals(request.state()) ? PreviewLimit.BRIEF : PreviewLimit.FULL;
     PreviewLimit limit = new PreviewLimit(duration, context, request);
     PreviewThreads chosen = isBrief ? briefThreads : threads;
     chosen.compute(

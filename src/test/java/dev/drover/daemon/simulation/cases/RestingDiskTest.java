@@ -110,6 +110,24 @@ class RestingDiskTest {
     }
   }
 
+  /** The member that runs the service would otherwise win the split, and could not continue. */
+  @Test
+  void memberWhoseDiskHangsUnnoticedDoesNotFenceItsPartner() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.runFor(UNTIL_DISKS_REST);
+      awaitProbe(cluster, "n1");
+      Runnable repair = cluster.breakFencing();
+      cluster.begin(Kind.HANG_DISK, "n1");
+      repair.run();
+      cluster.runFor(Duration.ofSeconds(20));
+
+      cluster.begin(Kind.PARTITION, "n1");
+
+      cluster.awaitRunning("web", "n2");
+      cluster.assertFenced("n1");
+    }
+  }
+
   private static void awaitProbe(ScriptedCluster cluster, String node) {
     int probes = cluster.machine(node).diskProbes;
     cluster.await(node + " probes its disk", () -> cluster.machine(node).diskProbes > probes);
