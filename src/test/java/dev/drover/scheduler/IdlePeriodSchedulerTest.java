@@ -171,7 +171,7 @@ class IdlePeriodSchedulerTest {
         .extracting(RuleDescription::text)
         .filteredOn(ClockDependence::mentionsAge)
         .isNotEmpty()
-        .allMatch(text -> text.contains("\n  Signer("));
+        .allMatch(text -> text.matches("(?s).*\\n  (exists )?Signer\\(.*"));
   }
 
   private ExecutableDecision decideAndCompare(ClusterState state, Instant now) {
