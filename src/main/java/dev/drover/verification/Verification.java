@@ -78,8 +78,7 @@ public record Verification(
             IneffectiveSettings.WITHOUT_EFFECT,
             IneffectiveSettings.PROTECTION_ABSENT));
     IneffectiveSettings settings =
-        new IneffectiveSettings(
-            state, now, ofDecision::isIgnoredByRules, observations.voters());
+        new IneffectiveSettings(state, now, ofDecision::isIgnoredByRules, observations.voters());
     List<Finding> found = combine(result.findings(), settings.findAll());
     List<Finding> all = new ArrayList<>(found);
     for (Suppression suppression : suppressions) {

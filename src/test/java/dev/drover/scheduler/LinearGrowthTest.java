@@ -81,7 +81,9 @@ class LinearGrowthTest {
 
   /** Starts a cluster, decides about its running state, and verifies that. */
   private static long measure(String shape) throws InputException {
-    ClusterState cold = ClusterFileReader.read("nodes: [a, b, c]\noptions: {fencing-enabled: false}\n" + shape, "cluster.yaml");
+    ClusterState cold =
+        ClusterFileReader.read(
+            "nodes: [a, b, c]\noptions: {fencing-enabled: false}\n" + shape, "cluster.yaml");
     long before = THREADS.getCurrentThreadAllocatedBytes();
     ClusterState running =
         TransitionPreview.create(cold, SCHEDULER.decide(cold, NOW), List.of(), NOW).stateAfter();

@@ -183,7 +183,8 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
       List<Suppression> suppressions) {
     Instant now = FileStore.timeOf(state);
     if (!scheduler.hasOwnRules()) {
-      return Verification.of(scheduler.checksOf(state, now), state, now, observations, suppressions);
+      return Verification.of(
+          scheduler.checksOf(state, now), state, now, observations, suppressions);
     }
     // Rules without any check must show their failures too.
     return DecisionTimeLimit.decideOffline(() ->

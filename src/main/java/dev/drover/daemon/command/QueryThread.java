@@ -51,8 +51,7 @@ public final class QueryThread {
     submit(query, result -> passOn(result, then, onFailure), onFailure);
   }
 
-  <T> void submit(
-      Supplier<T> query, Consumer<T> then, Consumer<CommandResponse> onFailure) {
+  <T> void submit(Supplier<T> query, Consumer<T> then, Consumer<CommandResponse> onFailure) {
     if (!capacity.tryAcquire()) {
       onFailure.accept(TOO_MANY);
       return;

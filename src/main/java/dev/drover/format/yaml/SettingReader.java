@@ -149,8 +149,7 @@ public final class SettingReader {
 
   /** Returns the value of an option, with durations in their simple form, and checks it. */
   String readValue(OptionDefinition option, String written, TextPosition position) {
-    boolean hasDurations =
-        option.type().isDuration() || option.name().equals(DELAY_BY_NODE);
+    boolean hasDurations = option.type().isDuration() || option.name().equals(DELAY_BY_NODE);
     String value = hasDurations ? CompoundDuration.simplifyValues(written) : written;
     checkValue(option, option.accepts(value) ? value : written, position);
     return value;

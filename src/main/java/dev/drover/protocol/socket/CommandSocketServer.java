@@ -154,7 +154,9 @@ public final class CommandSocketServer implements AutoCloseable {
     }
   }
 
-  /** Returns the answer to a question; null if there is none in time, or it is not needed any more. */
+  /**
+   * Returns the answer to a question; null if there is none in time, or it is not needed any more.
+   */
   private static <T> @Nullable T await(
       Consumer<Consumer<T>> question, Duration timeout, BooleanSupplier isNeedless)
       throws InterruptedException {

@@ -70,7 +70,9 @@ final class SocketConversation implements AutoCloseable {
     return texts;
   }
 
-  /** Whether the other side has closed the socket. Call it only while that side has to be silent. */
+  /**
+   * Whether the other side has closed the socket. Call it only while that side has to be silent.
+   */
   boolean isClosedByPeer() {
     try {
       return channel.read(ByteBuffer.allocate(1)) < 0;

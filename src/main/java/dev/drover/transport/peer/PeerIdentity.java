@@ -31,7 +31,7 @@ public record PeerIdentity(String cluster, PeerRole role, String name) {
   public static final int MAX_NAME_LENGTH = 63;
 
   /** The rule for names, which completes a sentence that begins with "expected". */
-  public static final String NAME_RULE = 
+  public static final String NAME_RULE =
       "1 to " + MAX_NAME_LENGTH + " letters, digits, dots, underscores or dashes";
 
   private static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0," + (MAX_NAME_LENGTH - 1) + "}";

@@ -20,7 +20,8 @@ final class DurationCheck {
     String name = setting.name();
     boolean isTime =
         name.startsWith(CheckConfig.PREFIX)
-            && CheckConfig.TIME_KEYS.contains(name.substring(name.indexOf('.', CheckConfig.PREFIX.length()) + 1));
+            && CheckConfig.TIME_KEYS.contains(
+                name.substring(name.indexOf('.', CheckConfig.PREFIX.length()) + 1));
     return isTime ? checkLength(setting) : Optional.empty();
   }
 

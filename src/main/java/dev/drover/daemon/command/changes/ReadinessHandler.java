@@ -84,8 +84,7 @@ public final class ReadinessHandler {
     PreviewLimit limit = new PreviewLimit(PreviewLimit.FULL, context, request);
     Function<OutagePredictor, List<Outage>> prediction =
         predictionOf(command.command(), cluster, now);
-    OutagePredictor predictor =
-        new OutagePredictor(cluster, now, limit::isReached);
+    OutagePredictor predictor = new OutagePredictor(cluster, now, limit::isReached);
     String basis = stored.forecastBasis(cluster.state());
     threads.answer(
         limit,

@@ -397,7 +397,11 @@ public final class VerificationHandler {
                     findAdded(current, changed, decision, answers), decision, guard, effect);
               };
           runWithTimeout(
-              changed, guard, checks, request, result -> request.respond(toPreview(result, guard, effect)));
+              changed,
+              guard,
+              checks,
+              request,
+              result -> request.respond(toPreview(result, guard, effect)));
         });
   }
 

@@ -311,7 +311,9 @@ public final class CommandRouter {
       // Agents' requests are repeated by their sender, which knows whether they are still current.
       context
           .loop()
-          .schedule(LEADER_POLL_INTERVAL, () -> execute(command, respond, disconnection, finishedLeaderPolls + 1));
+          .schedule(
+              LEADER_POLL_INTERVAL,
+              () -> execute(command, respond, disconnection, finishedLeaderPolls + 1));
     } else {
       respond.accept(
           CommandResponse.unavailable(

@@ -59,7 +59,10 @@ public final class Primitive {
   /** Only {@link #moveTo} changes it. */
   Place place = Place.NONE;
 
-  /** Whether {@link Backtracking} has yet to choose one of the {@link #options}; see {@link #setOpen}. */
+  /**
+   * Whether {@link Backtracking} has yet to choose one of the {@link #options}; see {@link
+   * #setOpen}.
+   */
   boolean isOpen;
 
   List<Place> options = List.of();

@@ -124,7 +124,9 @@ public final class SearchProblem {
     while (!toVisit.isEmpty()) {
       Primitive primitive = toVisit.remove();
       if (firstOfPart.putIfAbsent(primitive, seeds.get(0)) == null) {
-        primitive.sets.stream().filter(visitedSets::add).forEach(set -> toVisit.addAll(set.members));
+        primitive.sets.stream()
+            .filter(visitedSets::add)
+            .forEach(set -> toVisit.addAll(set.members));
         primitive.needs.forEach(relation -> toVisit.addAll(relation.primaries));
         primitive.neededBy.forEach(relation -> toVisit.add(relation.dependent));
       }
