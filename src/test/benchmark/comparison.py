@@ -40,6 +40,9 @@ class Release:
         run(self.drover, "--version", env=dict(os.environ, DROVER_TRAINING="full"))
 
 
+CURRENT_RELEASE = Release(CURRENT, HOME, FOLDER / "current")
+
+
 def build_last_release():
     """Returns a built checkout of the last release in releases.sh."""
     return Path(subprocess.check_output([HOME / "src/test/releases/build-last"], text=True).strip())
@@ -54,7 +57,7 @@ class Comparison:
             raise MeasurementError(f"`{checkout}` is no built checkout; hint: run `{checkout}/drover --version`")
         head = run("git", "-C", checkout, "rev-parse", "HEAD").strip()
         name = next((version for version, commit in RELEASES.items() if head.startswith(commit)), head[:8])
-        self.current = Release(CURRENT, HOME, FOLDER / "current")
+        self.current = CURRENT_RELEASE
         self.previous = Release(name, checkout, FOLDER / "previous")
         self.both = (self.current, self.previous)
 
