@@ -161,7 +161,7 @@ public final class RulesTrial {
       return timeoutMessage();
     }
     if (result.exitCode() == KILLED) {
-      return "the process that tries the rules was killed, probably for lack of memory%nhint: a trial needs about 200 MB beside the daemon; free some memory on this machine, and retry"
+      return "the process that tries the rules was killed, probably for lack of memory%nhint: a trial needs about 250 MB beside the daemon; free some memory on this machine, and retry"
           .formatted();
     }
     return result.output().isEmpty()
