@@ -36,7 +36,7 @@ def fewest_entries(folder: str) -> int:
 def measure_daemon(pid: int) -> Figures:
     ask_java(pid, "GC.class_histogram")  # its full collection lets the second one free what had to be cleaned up first
     live_bytes = int(ask_java(pid, "GC.class_histogram").split()[-1])
-    metaspace = re.findall(r"Both:.*?([\d.]+) KB \(\s*\S+%\) used", ask_java(pid, "VM.metaspace", "basic", "scale=KB"))[0]
+    metaspace = re.findall(r"Both:\s+([\d.]+) KB used", ask_java(pid, "VM.metaspace", "basic", "scale=KB"))[0]
     return {"live heap, MB": live_bytes / 2**20, "metaspace, MB": float(metaspace) / 1024,
             "threads": fewest_entries(f"/proc/{pid}/task"), "descriptors": fewest_entries(f"/proc/{pid}/fd")}
 
