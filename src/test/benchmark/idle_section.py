@@ -11,7 +11,7 @@ from pathlib import Path
 
 from comparison import Comparison
 from results import Results, table
-from service_cluster import ServiceCluster, Shape, service_cluster
+from sleeper_cluster import SleeperCluster, Shape, sleeper_cluster
 
 # With shorter timeouts, a busy machine or the tracing would cause elections.
 SHAPE = Shape(members=3, witnesses=1, workers=1, services=8, init_options=("--node-timeout=30s",))
@@ -60,7 +60,7 @@ def measure_daemons(pids: list[int]) -> dict[int, Figures]:
     return {pid: dict(zip(QUANTITIES, [*figures[pid], syncs[pid] * 3600 / TRACED_SECONDS], strict=True)) for pid in pids}
 
 
-def mean_by_role(cluster: ServiceCluster, figures: dict[int, Figures]) -> dict[str, Figures]:
+def mean_by_role(cluster: SleeperCluster, figures: dict[int, Figures]) -> dict[str, Figures]:
     roles = {**cluster.roles, cluster.leader(): "leader"}
     groups = {role: [figures[cluster.processes[node].pid] for node in cluster.nodes if roles[node] == role] for role in ROLES}
     return {role: {name: statistics.mean(each[name] for each in group) for name in QUANTITIES} for role, group in groups.items()}
@@ -71,9 +71,9 @@ def idle(results: Results, comparison: Comparison) -> str:
     def measure() -> dict[str, dict[str, Figures]]:
         comparison.install()
         with contextlib.ExitStack() as cleanup:
-            clusters = [cleanup.enter_context(service_cluster(release, SHAPE, number)) for number, release in enumerate(comparison.both)]
+            clusters = [cleanup.enter_context(sleeper_cluster(release, SHAPE, number)) for number, release in enumerate(comparison.both)]
             with ThreadPoolExecutor() as threads:  # so that both have the same age
-                list(threads.map(ServiceCluster.start, clusters))
+                list(threads.map(SleeperCluster.start, clusters))
             time.sleep(SETTLING_SECONDS)
             figures = measure_daemons([daemon.pid for cluster in clusters for daemon in cluster.daemons])
             return {cluster.release.name: mean_by_role(cluster, figures) for cluster in clusters}

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from comparison import CURRENT_RELEASE
 from results import MeasurementError, Results, table
-from service_cluster import ServiceCluster, Shape, service_cluster
+from sleeper_cluster import SleeperCluster, Shape, sleeper_cluster
 
 SHAPE = Shape(members=2, witnesses=1, workers=0, services=5, init_options=("--node-timeout=20s",))
 LIMIT_MEGABYTES = 512
@@ -74,7 +74,7 @@ def control_group(name: str) -> Iterator[ControlGroup]:
         group.folder.rmdir()
 
 
-def fail_over_and_apply(cluster: ServiceCluster, groups: dict[str, ControlGroup]) -> dict[str, float]:
+def fail_over_and_apply(cluster: SleeperCluster, groups: dict[str, ControlGroup]) -> dict[str, float]:
     """Returns the peaks of the member that leads after the failover."""
     cluster.start()
     cluster.await_quiet()
@@ -101,7 +101,7 @@ def memory_limit(results: Results) -> str:
         CURRENT_RELEASE.install()
         with contextlib.ExitStack() as cleanup:
             groups = {f"node{number + 1}": cleanup.enter_context(control_group(str(number))) for number in range(SHAPE.members)}
-            cluster = cleanup.enter_context(service_cluster(CURRENT_RELEASE, SHAPE))
+            cluster = cleanup.enter_context(sleeper_cluster(CURRENT_RELEASE, SHAPE))
             cluster.wrappers = {node: group.wrapper for node, group in groups.items()}
             return fail_over_and_apply(cluster, groups)
 

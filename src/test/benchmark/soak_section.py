@@ -7,7 +7,7 @@ from pathlib import Path
 
 from comparison import CURRENT_RELEASE
 from results import JAVA, Results, run, table
-from service_cluster import ServiceCluster, Shape, service_cluster
+from sleeper_cluster import SleeperCluster, Shape, sleeper_cluster
 
 # The timeout allows for the full collections of the measurement.
 SHAPE = Shape(members=1, witnesses=0, workers=1, services=5, init_options=("--node-timeout=20s",))
@@ -41,7 +41,7 @@ def measure_daemon(pid: int) -> Figures:
             "threads": fewest_entries(f"/proc/{pid}/task"), "descriptors": fewest_entries(f"/proc/{pid}/fd")}
 
 
-def cause_events(cluster: ServiceCluster, events: Path, total: int) -> None:
+def cause_events(cluster: SleeperCluster, events: Path, total: int) -> None:
     """Kills the services again and again, until the file has so many lines."""
     def kill_unless_done() -> bool:
         cluster.await_services()
@@ -53,7 +53,7 @@ def cause_events(cluster: ServiceCluster, events: Path, total: int) -> None:
     cluster.await_condition("reports too few events", kill_unless_done, FAILURE_INTERVAL_SECONDS)
 
 
-def run_changes(cluster: ServiceCluster, events: Path, numbers: range) -> dict[str, Figures]:
+def run_changes(cluster: SleeperCluster, events: Path, numbers: range) -> dict[str, Figures]:
     """Applies these policies, kills services before each until the events are due, and measures all nodes at rest."""
     for number in numbers:
         cause_events(cluster, events, EVENTS * (number + 1) // POLICIES)
@@ -68,7 +68,7 @@ def soak(results: Results) -> str:
     """Compares the daemons in the middle and at the end of many events and changes of policy, and returns a Markdown table."""
     def measure() -> list[dict[str, Figures]]:
         CURRENT_RELEASE.install()
-        with service_cluster(CURRENT_RELEASE, SHAPE) as cluster:
+        with sleeper_cluster(CURRENT_RELEASE, SHAPE) as cluster:
             cluster.start()
             events = cluster.work / "events"
             with events.open("w") as output:

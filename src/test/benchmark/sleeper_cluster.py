@@ -41,7 +41,7 @@ class Shape:
     init_options: tuple[str, ...] = ()
 
 
-class ServiceCluster(Cluster):
+class SleeperCluster(Cluster):
     """Each node has its own directory of agents, which also holds the process ids of its services."""
 
     def __init__(self, release: Release, work: Path, shape: Shape, port: int) -> None:
@@ -142,10 +142,10 @@ class ServiceCluster(Cluster):
 
 
 @contextlib.contextmanager
-def service_cluster(release: Release, shape: Shape, number: int = 0) -> Iterator[ServiceCluster]:
+def sleeper_cluster(release: Release, shape: Shape, number: int = 0) -> Iterator[SleeperCluster]:
     """Yields a cluster that has not started. Clusters that run at the same time need different numbers."""
     with tempfile.TemporaryDirectory() as work:
-        cluster = ServiceCluster(release, Path(work), shape, PORT + number * 3 * PORTS_PER_KIND)
+        cluster = SleeperCluster(release, Path(work), shape, PORT + number * 3 * PORTS_PER_KIND)
         try:
             yield cluster
         finally:
