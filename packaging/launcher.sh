@@ -219,7 +219,7 @@ choose_role_options() {
 # whether an argument is a cluster file or a CIB with so many primitives that its exploration takes minutes. Pipes are not read
 names_large_cluster() {
   for argument; do
-    if [ -f "$argument" ] && [ -r "$argument" ] && [ "$(grep -c -e 'primitive:' -e '<primitive ' <"$argument")" -ge 30 ]; then
+    if [ -f "$argument" ] && [ -r "$argument" ] && [ "$(grep -o -e 'primitive:' -e '<primitive ' <"$argument" | wc -l)" -ge 30 ]; then
       return 0
     fi
   done
@@ -263,9 +263,10 @@ choose_options() {
       # with its default inlining, the optimizing compiler takes about as long as the search itself
       if names_large_cluster "$@" || asks_for_several_faults "$@"; then
         options='-XX:+UseParallelGC -XX:FreqInlineSize=70 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=600'
-        # in a long search, the young generation would otherwise grow to a twelfth of the machine's memory
-        options="$options -Xms256m -Xmn160m"
-      fi ;;
+      fi
+      # the heap would otherwise grow with the machine's memory; HeapGrowthLimiter keeps its old generation small
+      options="$options -Xms224m -Xmn96m -XX:-UseAdaptiveSizePolicy -XX:SurvivorRatio=4"
+      export MALLOC_ARENA_MAX=2 ;;
     demo)
       # the demo starts its nodes with its own options
       options="$quick $no_cgroups $no_spawn_helper" ;;

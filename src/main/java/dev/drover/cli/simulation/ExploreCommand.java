@@ -169,8 +169,14 @@ public final class ExploreCommand implements Callable<Integer>, Watchable {
     try (ExplorationProgress progress =
         new ExplorationProgress(
             err, limits, () -> Duration.ofNanos(System.nanoTime() - startNanos))) {
+      HeapGrowthLimiter heap = new HeapGrowthLimiter();
+      Explorer.ProgressListener listener =
+          (length, done, total, findings) -> {
+            heap.check();
+            progress.progressed(length, done, total, findings);
+          };
       exploration =
-          Explorer.explore(cluster.planner(), cluster.start(), limits, progress)
+          Explorer.explore(cluster.planner(), cluster.start(), limits, listener)
               .withMaxDowntime(downtimeLimit);
     }
     print(new FindingFiles(outputFolder, cluster, rulesFolder, err).save(exploration));
