@@ -1,5 +1,8 @@
 package dev.drover.change;
 
+import dev.drover.model.plan.DefeatedRequest;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.format.InputException;
@@ -41,5 +44,27 @@ class ClusterWaitTest {
             Set.of("app"));
     assertThat(outcome.lines()).containsExactly(line);
     assertThat(outcome.isAsConfigured()).isEqualTo(isAsConfigured);
+  }
+
+  /** Otherwise the wait for a stop that a hold prevents would last until its timeout. */
+  @Test
+  void changeWithAnUnknownPreviewHasMadeTheDefeatedRequestsOfItsSubjects() {
+    ConfigurationChange.Result change =
+        new ConfigurationChange.Result(
+            0,
+            ConfigurationChange.Status.APPLIED,
+            "",
+            "",
+            ChangeEffect.unknown("the time is over").preview(),
+            List.of(),
+            Set.of("app"),
+            new ConfigurationStore.ConfigurationText("cluster.yaml", ""));
+
+    assertThat(change.hasMade(defeatedStop("app"))).isTrue();
+    assertThat(change.hasMade(defeatedStop("other"))).isFalse();
+  }
+
+  private static DefeatedRequest defeatedStop(String resource) {
+    return new DefeatedRequest(DefeatedRequest.Kind.STOP, resource, "a", List.of(resource), "");
   }
 }

@@ -148,10 +148,10 @@ class LauncherTest {
   }
 
   @Test
-  void severalFaultsAreExploredWithTheOptimizingCompilerAndASmallYoungGeneration()
+  void severalFaultsAreExploredWithTheOptimizingCompilerAndAllWithASmallYoungGeneration()
       throws Exception {
     start("explore", "--faults", "1", "a.yaml");
-    assertThat(lastCall()).contains("TieredStopAtLevel");
+    assertThat(lastCall()).contains("TieredStopAtLevel").contains("-Xmn");
     start("explore", "--faults", "2", "a.yaml");
     assertThat(lastCall()).doesNotContain("TieredStopAtLevel").contains("-Xmn");
     start("explore", "a.yaml", "--faults=10");

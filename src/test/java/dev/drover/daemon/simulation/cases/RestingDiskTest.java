@@ -1,5 +1,7 @@
 package dev.drover.daemon.simulation.cases;
 
+import java.io.IOException;
+import dev.drover.daemon.core.NodeListFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.simulation.ScriptedCluster;
@@ -125,6 +127,29 @@ class RestingDiskTest {
 
       cluster.awaitRunning("web", "n2");
       cluster.assertFenced("n1");
+    }
+  }
+
+  /** The write would block the event loop, and so have the member fenced with its services. */
+  @Test
+  void listOfNodesIsNotWrittenToADiskThatHangsUnnoticed() throws IOException {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3, Setup.Feature.SPARE_MACHINES)) {
+      cluster.runFor(UNTIL_DISKS_REST);
+      String member = cluster.awaitFollower();
+      NodeListFile file = NodeListFile.in(cluster.machine(member).site.dataFolder());
+      awaitProbe(cluster, member);
+      Runnable repair = cluster.breakFencing();
+      Runnable recover = cluster.begin(Kind.HANG_DISK, member);
+      repair.run();
+      cluster.runFor(Duration.ofSeconds(20));
+
+      cluster.begin(Kind.CHANGE_NODES, "m1", "add");
+      cluster.runFor(Duration.ofSeconds(5));
+      assertThat(file.read()).as(cluster::log).isEmpty();
+
+      recover.run();
+      cluster.runFor(Duration.ofSeconds(20));
+      assertThat(file.read().orElseThrow().names()).contains("m1");
     }
   }
 
