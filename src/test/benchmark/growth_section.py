@@ -38,7 +38,8 @@ def beside_previous(work: str, line: str) -> Row:
 
 ROWS = (
     beside_previous("`explore`, 30 services", "explore sites-30.yaml --time-limit=3h"),
-    beside_previous("`explore --faults 2`, the validator starter", "explore validator/cluster.yaml --faults=2 --time-limit=3h"),
+    beside_previous("`explore --faults 2`, the first 1,000 sequences of the validator starter",
+                    "explore validator/cluster.yaml --faults=2 --max-sequences=1000 --time-limit=3h"),
     Row("a scenario with 500 services", Job("simulate --timeline scenario.yaml"), "one plan of it", Job("simulate cluster.yaml")),
     Row("`simulate` of 10,000 instances, in a daemon's heap", Job("simulate pool-10000.yaml", java_options=DAEMON_HEAP),
         "1,000 instances", Job("simulate pool-1000.yaml", java_options=DAEMON_HEAP)),
