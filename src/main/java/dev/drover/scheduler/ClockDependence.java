@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 
 /**
  * States how the clock can have influenced the rules of a decision, whoever wrote them. If it has
- * not, they conclude the same about its state until its next wait ends. Settings with date
- * conditions are not covered.
+ * not, they conclude the same about its state until its next wait ends. Date conditions are not
+ * covered, because Java evaluates them.
  */
 enum ClockDependence {
   NONE,

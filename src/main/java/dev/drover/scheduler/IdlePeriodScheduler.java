@@ -13,6 +13,8 @@ import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.scheduler.conditions.ConditionContext;
+import dev.drover.scheduler.conditions.ConditionEvaluator;
 import dev.drover.scheduler.signer.StateWithoutBlocks;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  * deadline, with any rules. The built-in rules also compare the time only with deadlines, and a
  * deadline passes only once. If they decide the same about a state at both ends of a period, they
  * therefore do so in between. The deadlines of a signer on two nodes can cancel each other out, so
- * no period includes one. With settings that depend on the date or on a block time, the rules run
- * each time.
+ * no period includes one. A period also needs the same result of each date condition. With settings
+ * that depend on a block time, the rules run each time.
  *
  * <p>This class is not thread-safe.
  */
@@ -56,6 +58,9 @@ public final class IdlePeriodScheduler {
           configuration, TimeSettings.of(configuration), SignerConfig.in(configuration));
     }
   }
+
+  /** What the rules can tell apart, besides the time. */
+  private record Key(StateWithoutBlocks state, List<Boolean> dateResults) {}
 
   private final Scheduler scheduler;
   private final DecisionDetail detail;
@@ -85,7 +90,7 @@ public final class IdlePeriodScheduler {
     if (!mayHavePeriods(state)) {
       return scheduler.decideWithAgentCalls(state, now, detail);
     }
-    StateWithoutBlocks key = keyOf(state);
+    Key key = keyOf(state, now);
     Optional<IdlePeriod> period = findPeriod(key, now);
     if (period.isPresent()) {
       return period.get().decide(state, now);
@@ -105,18 +110,26 @@ public final class IdlePeriodScheduler {
 
   /** Returns until when an earlier decision about a state lasts; the present if that is unknown. */
   public Instant keepsDecisionUntil(ClusterState state, Instant now) {
-    return findPeriod(keyOf(state), now)
-        .filter(period -> period.endsAlike)
+    return findPeriod(keyOf(state, now), now)
+        .filter(period -> period.endsAlike && period.key.dateResults.isEmpty())
         .map(period -> period.end)
         .orElse(now);
   }
 
-  private Optional<IdlePeriod> findPeriod(StateWithoutBlocks key, Instant now) {
+  private Optional<IdlePeriod> findPeriod(Key key, Instant now) {
     return periods.stream().filter(each -> each.contains(key, now)).findFirst();
   }
 
-  /** Leaves out what the rules cannot tell apart. */
-  private StateWithoutBlocks keyOf(ClusterState state) {
+  private Key keyOf(ClusterState state, Instant now) {
+    ConditionContext context = ConditionContext.atTime(now);
+    return new Key(
+        withoutUnread(state),
+        settings.times.dateTests().stream()
+            .map(test -> ConditionEvaluator.holds(test, context))
+            .toList());
+  }
+
+  private StateWithoutBlocks withoutUnread(ClusterState state) {
     ClusterMemory memory = state.status().memory();
     Map<String, Location> locations = new HashMap<>(memory.locations());
     locations.replaceAll((resource, last) ->
@@ -138,15 +151,19 @@ public final class IdlePeriodScheduler {
     return !mayReadAges && detail != DecisionDetail.DERIVATIONS;
   }
 
-  /** Scenarios have scores. They test the rules, so they rely on no assumption about them. */
+  /**
+   * Scenarios have scores. They test the rules, so they rely on no assumption about them. A date
+   * condition can begin and end within a period.
+   */
   private boolean mayCompareEnds() {
-    return !scheduler.hasOwnRules() && detail == DecisionDetail.ACTIONS;
+    return !scheduler.hasOwnRules()
+        && detail == DecisionDetail.ACTIONS
+        && settings.times.dateTests().isEmpty();
   }
 
   /** A signer without a record counts as having signed until the time of each decision. */
   private boolean mayHavePeriods(ClusterState state) {
-    return !settings.times.hasDateConditions()
-        && !settings.times.readsBlockTime()
+    return !settings.times.readsBlockTime()
         && settings.signers.stream()
             .map(SignerConfig::resource)
             .allMatch(state.status().memory().signerRecords()::containsKey);
@@ -208,7 +225,7 @@ public final class IdlePeriodScheduler {
 
   /** The time from a decision until just before the next known deadline. */
   private final class IdlePeriod {
-    private final StateWithoutBlocks key;
+    private final Key key;
     private final ClusterState firstState;
     private final Instant start;
     private final Instant end;
@@ -217,7 +234,7 @@ public final class IdlePeriodScheduler {
     private boolean endsAlike;
 
     IdlePeriod(
-        StateWithoutBlocks key,
+        Key key,
         ClusterState firstState,
         Instant start,
         Instant end,
@@ -232,7 +249,7 @@ public final class IdlePeriodScheduler {
       endsAlike = isTimeless;
     }
 
-    boolean contains(StateWithoutBlocks other, Instant time) {
+    boolean contains(Key other, Instant time) {
       return !time.isBefore(start) && !time.isAfter(end) && key.equals(other);
     }
 

@@ -1,15 +1,15 @@
 package dev.drover.change;
 
-import dev.drover.model.plan.DefeatedRequest;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.model.plan.DefeatedRequest;
+import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -115,6 +115,20 @@ class ScenarioDecisionsTest {
         .isEqualTo(costOf(policy, FAILURE_AND_WAIT.formatted("1h")));
   }
 
+  @Test
+  void aDateConditionNeedsADecisionOnlyWhenItChanges() throws InputException {
+    String ban =
+        "  constraints: [{locate: web, score: -INFINITY, where: {date: {during: {hours: 1}}}}]";
+    String withDate = FAILURE_AND_WAIT.replace("steps:", ban + "\nsteps:");
+    Scenario scenario = read(withDate.formatted("3h"));
+
+    assertThat(costOf(BUILT_IN, withDate.formatted("23h")).decisions())
+        .isEqualTo(costOf(BUILT_IN, withDate.formatted("3h")).decisions());
+    assertThat(actionsOf(ScenarioDecisions.create(BUILT_IN, false), scenario))
+        .anyMatch(action -> action.matches(".*T02:00:.* web_start_0 .*"))
+        .isEqualTo(actionsOf(TestPlanners.withScores(BUILT_IN), scenario));
+  }
+
   /** Each condition is true from the second to the third hour, and asks for no decision. */
   @ParameterizedTest
   @ValueSource(

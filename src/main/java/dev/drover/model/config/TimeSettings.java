@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 /**
  * Summarizes settings whose effect changes as time passes.
  *
- * @param hasDateConditions whether a setting or a location depends on the date or the time of day
+ * @param dateTests the conditions of settings and locations on the date or the time of day
  * @param readsBlockTime whether a setting or a constraint depends on the attribute {@code
  *     block-time}
  * @param failureTimeouts the failure timeouts of all resources
  */
 public record TimeSettings(
-    boolean hasDateConditions, boolean readsBlockTime, Set<Duration> failureTimeouts) {
+    List<ConditionExpression> dateTests, boolean readsBlockTime, Set<Duration> failureTimeouts) {
 
   public static TimeSettings of(Configuration configuration) {
     List<SettingSet> sets = settingSetsOf(configuration);
@@ -40,7 +40,7 @@ public record TimeSettings(
                     .flatMap(colocation -> Stream.ofNullable(colocation.nodeAttribute())))
             .flatMap(Function.identity());
     return new TimeSettings(
-        tests.stream().anyMatch(ConditionExpression.DateTest.class::isInstance),
+        tests.stream().filter(ConditionExpression.DateTest.class::isInstance).distinct().toList(),
         attributes.anyMatch(CheckConfig.BLOCK_TIME::equals),
         sets.stream()
             .flatMap(set -> Stream.ofNullable(set.values().get("failure-timeout")))

@@ -1,14 +1,14 @@
 package dev.drover.daemon.simulation.cases;
 
-import java.io.IOException;
-import dev.drover.daemon.core.NodeListFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.daemon.core.NodeListFile;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.levels.TestLevel;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
