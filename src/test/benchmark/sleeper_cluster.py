@@ -92,7 +92,9 @@ class SleeperCluster(Cluster):
         hosts = ", ".join(self.with_role("member", "worker"))
         resources = [f"{{primitive: {name}, agent: 'ocf:bench:sleeper', operations: {{monitor: 10s}}}}" for name in self.services]
         device = f"{{primitive: power, agent: 'stonith:{FENCE_AGENT.name}', parameters: {{pcmk_host_list: '{hosts}'}}}}"
-        return f"nodes: [{hosts}]\nresources: [{', '.join([*resources, device])}]\n"
+        # A service that is killed again and again would otherwise wait ever longer for its retries.
+        defaults = "{resource: {migration-threshold: INFINITY}}"
+        return f"nodes: [{hosts}]\ndefaults: {defaults}\nresources: [{', '.join([*resources, device])}]\n"
 
     def leader(self) -> str:
         elections = re.findall(r"(\w+) leads, epoch (\d+) term (\d+)", self.logs())
