@@ -183,7 +183,7 @@ choose_daemon_collector() {
   # their share of the time, G1 would nevertheless grow the heap to its limit
   collector="$collector -XX:GCTimeRatio=1"
   # So the facts move to the old generation at once, instead of being copied by each collection. A small young one then suffices
-  collector="$collector -XX:MaxTenuringThreshold=0 -XX:MaxNewSize=$young_size"
+  collector="$collector -XX:MaxTenuringThreshold=0 $young_size"
   # Few references change while that fills. The thread that scans them in advance would wake up 20 times a second
   [ "$version" -lt 25 ] || collector="$collector -XX:+UnlockDiagnosticVMOptions -XX:-G1UseConcRefinement"
 }
@@ -203,14 +203,14 @@ is_witness() {
 
 # Only members decide. The other roles need a smaller heap, and fewer classes
 choose_role_options() {
-  initial_heap=16m young_size=4m
+  initial_heap=-Xms16m young_size=-XX:MaxNewSize=4m
   heap_shares='-XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=20 -XX:InitiatingHeapOccupancyPercent=90'
   if [ "$1" = worker ] || [ "$1" = agent ]; then
     role_archive=$worker_archive
   elif is_witness "$@"; then
     role_archive=$witness_archive
   else
-    initial_heap=48m young_size=16m role_archive=$daemon_archive
+    initial_heap=-Xms48m young_size=-XX:MaxNewSize=16m role_archive=$daemon_archive
     heap_shares='-XX:MinHeapFreeRatio=30 -XX:MaxHeapFreeRatio=35 -XX:InitiatingHeapOccupancyPercent=75'
   fi
   [ -r "$role_archive" ] || role_archive=$daemon_archive
@@ -241,7 +241,7 @@ choose_options() {
     daemon | witness | worker | agent)
       choose_role_options "$@"
       choose_daemon_collector
-      options="$quick_compiler $collector -Xms$initial_heap -Xmx${DROVER_HEAP:-512m}"
+      options="$quick_compiler $collector $initial_heap -Xmx${DROVER_HEAP:-512m}"
       # otherwise the loading of classes causes a dozen collections during the start
       options="$options -XX:MetaspaceSize=128m"
       options="$options -XX:ReservedCodeCacheSize=32m -Xss512k -XX:+ExitOnOutOfMemoryError"
