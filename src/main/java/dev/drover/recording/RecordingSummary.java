@@ -60,11 +60,17 @@ public record RecordingSummary(
    *
    * @param text such as {@code move web from n1 to n2}
    */
-  public record Change(String text, @Nullable String reason) {}
+  public record Change(String text, @Nullable String reason) {
+    public Change {
+      text = text.intern();
+      reason = reason == null ? null : reason.intern();
+    }
+  }
 
   public RecordingSummary {
     PeerIdentity.checkName("node", node);
-    // A daemon keeps its list in memory, where each summary may name every resource.
+    // A daemon keeps a thousand summaries in memory, and most of their texts recur.
+    actions = actions.stream().map(String::intern).toList();
     subjects = subjects.stream().map(String::intern).toList();
   }
 
