@@ -15,13 +15,13 @@ steps:
   - when: [{comes-up: node1}]
 """
 FEATURE = """\
-Feature: Each member can lose its power
+Feature: Each member can lose power
 
   Background:
     Given the cluster in "cluster.yaml"
 """
 POWER_LOSS = """
-  Scenario: {node} loses its power
+  Scenario: {node} loses power
     When node "{node}" loses power
     Then node "{node}" was fenced
 """

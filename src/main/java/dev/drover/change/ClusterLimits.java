@@ -1,19 +1,13 @@
 package dev.drover.change;
 
-import dev.drover.model.ResourceKind;
-import dev.drover.model.Score;
+import dev.drover.model.config.CloneSize;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.config.ContainerConfig;
 import dev.drover.model.config.NodeConfig;
-import dev.drover.model.config.ResourceConfig;
-import dev.drover.model.config.SettingSet;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.SiteConfiguration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /** Finds the limits of a running cluster that a configuration exceeds. Simulations have none. */
@@ -27,21 +21,16 @@ public final class ClusterLimits {
   /** The instances of primitives in all clones. A few decisions about them fill a daemon's heap. */
   static final int MAX_INSTANCES = 10_000;
 
-  private static final String CLONE_MAX = "clone-max";
-
-  /** The size of a clone or bundle. */
-  private record Size(int instances, long primitives) {}
-
   private ClusterLimits() {}
 
   /** Describes a limit that a change exceeds. What a cluster has already is never too much. */
   public static Optional<String> findNewExcess(Configuration next, Configuration present) {
-    Map<String, Size> sizes = sizesIn(next);
-    Map<String, Size> presentSizes = sizesIn(present);
+    Map<String, CloneSize> sizes = CloneSize.allIn(next);
+    Map<String, CloneSize> presentSizes = CloneSize.allIn(present);
     int maximum = Math.max(MAX_INSTANCES_OF_CLONE, next.nodes().size());
     for (var clone : sizes.entrySet()) {
       int instances = clone.getValue().instances();
-      Size before = presentSizes.get(clone.getKey());
+      CloneSize before = presentSizes.get(clone.getKey());
       if (instances > maximum && (before == null || instances > before.instances())) {
         return Optional.of(
             "found %d instances of `%s`, expected at most %d in a running cluster%nhint: use fewer instances, or several clones"
@@ -51,8 +40,8 @@ public final class ClusterLimits {
     long total = sum(sizes);
     return total > Math.max(MAX_INSTANCES, sum(presentSizes))
         ? Optional.of(
-            "found %d instances of primitives in all clones, expected at most %d in a running cluster%nhint: lower `%s`"
-                .formatted(total, MAX_INSTANCES, CLONE_MAX))
+            "found %d instances of primitives in all clones, expected at most %d in a running cluster%nhint: lower `clone-max`"
+                .formatted(total, MAX_INSTANCES))
         : Optional.empty();
   }
 
@@ -79,33 +68,7 @@ public final class ClusterLimits {
         : Optional.empty();
   }
 
-  private static long sum(Map<String, Size> sizes) {
+  private static long sum(Map<String, CloneSize> sizes) {
     return sizes.values().stream().mapToLong(size -> size.instances() * size.primitives()).sum();
-  }
-
-  private static Map<String, Size> sizesIn(Configuration configuration) {
-    int byDefault =
-        highestCloneMax(configuration.resourceDefaults()).orElse(configuration.nodes().size());
-    Map<String, Size> sizes = new LinkedHashMap<>();
-    for (ResourceConfig resource : configuration.resources()) {
-      ContainerConfig container = resource.container();
-      if (container != null) {
-        sizes.put(resource.id(), new Size(container.replicas(), 1));
-      } else if (resource.kind() == ResourceKind.CLONE) {
-        long primitives = resource.selfAndDescendants().filter(any -> any.agent() != null).count();
-        int instances = highestCloneMax(resource.meta()).orElse(byDefault);
-        sizes.put(resource.id(), new Size(instances, primitives));
-      }
-    }
-    return sizes;
-  }
-
-  /** A set with a condition counts, because it may apply later. */
-  private static OptionalInt highestCloneMax(List<SettingSet> sets) {
-    return sets.stream()
-        .flatMap(set -> Stream.ofNullable(set.values().get(CLONE_MAX)))
-        .flatMap(value -> Score.parse(value).stream())
-        .mapToInt(count -> Math.max(0, count.value()))
-        .max();
   }
 }
