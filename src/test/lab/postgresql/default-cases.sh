@@ -27,7 +27,7 @@ is_acknowledged() { owner timeout 3 "$BIN/psql" -XAtq -h "$ROOT/$1" -d postgres 
 
 case_new-database-is-synchronous-on-both-nodes-and-continues-alone() {
   start_default_pair
-  : >"$ROOT/node1/agent.log"
+  begin_new_log node1
   returns 0 node1 validate-all
   expect "the examination" "$(<"$ROOT/node1/agent.log")" ''
   expect_no_problem node2
@@ -56,7 +56,7 @@ case_prepared-database-keeps-its-mode-until-the-parameter-changes-it() {
   eventually "commits still wait" has_left node1
   eventually "node2 keeps its drawn name" has_node_name
   settle node1 node2
-  : >"$ROOT/node1/agent.log"
+  begin_new_log node1
   returns 0 node1 validate-all
   expect "the examination" "$(<"$ROOT/node1/agent.log")" ''
   expect "the servers" "$(server_id node1) $(server_id node2)" "$primary $standby"

@@ -190,7 +190,7 @@ has_failed() { eventually "the worker does not end" is_idle node1 && ! monitor n
 expect_refusal() {
   eventually "the rejoin is not given up" has_failed
   returns 0 node1 stop
-  : >"$ROOT/node1/agent.log"
+  begin_new_log node1
   returns 1 node1 start
   require "the start does not say \`$1\`" has_logged node1 "ocf-exit-reason:.*$1"
   returns 7 node1 monitor
@@ -269,18 +269,21 @@ restart_pair() {
   settle node1 node2
 }
 
+# The logging collector of a server that `server` has started keeps the old file open, and writes to it at each reload.
+begin_new_log() { rm -f "$ROOT/$1/agent.log"; }
+
 # examination_says CODE NODE TEXT: an examination leaves out what a busy server does not answer in time.
 examination_says() { eventually "the examination of $2 does not exit with $1 and say \`$3\`" is_examined_as "$@"; }
 is_examined_as() {
   local code=0
-  : >"$ROOT/$2/agent.log"
+  begin_new_log "$2"
   agent "$2" validate-all || code=$?
   ((code == $1)) && has_logged "$2" "$3"
 }
 # The notices about the mode of an existing database have cases of their own.
 findings() { grep -v '^drover-notice:.*resource update db replication=' "$ROOT/$1/agent.log" || true; }
 expect_no_problem() {
-  : >"$ROOT/$1/agent.log"
+  begin_new_log "$1"
   returns 0 "$1" validate-all
   expect "the examination of $1" "$(findings "$1")" ''
 }

@@ -82,7 +82,7 @@ start_pair_over_tcp() {
 }
 
 # A busy standby may not answer in time.
-has_no_finding() { : >"$ROOT/$1/agent.log" && agent "$1" validate-all && [ -z "$(findings "$1")" ]; }
+has_no_finding() { begin_new_log "$1" && agent "$1" validate-all && [ -z "$(findings "$1")" ]; }
 
 case_primary-examines-whether-it-could-follow() {
   start_pair_over_tcp
