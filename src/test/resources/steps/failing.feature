@@ -49,14 +49,16 @@ Feature: Every check can fail
     And "web" was not monitored on "ash"
     # found: it did monitor web on elm
     And "web" was not probed on "elm"
-    # found: start disk on ash is missing
+    # found: start disk on ash began before start web on ash ended
     And "web" was started on "ash" before "disk" was started there
-    # found: start disk is missing
+    # found: start disk on ash began before start web on ash ended
     And "web" was started on "ash" before "disk" was started
-    # found: start mail on elm is missing
+    # found: start mail on elm began before start web on ash ended
     And "web" was started on "ash" before "mail" was started on "elm"
-    # found: start disk is missing
+    # found: start disk on ash began before start web on ash ended
     And in this order: start web, start disk
+    # found: start disk succeeded only 1 time
+    And in this order: start disk, start web, start disk
     # found: the check finds nothing
     And verify reports "fencing-disabled"
     # found: it reports mail
@@ -177,6 +179,51 @@ Feature: Every check can fail
     Then resource "vm" is managed
     # found: ash as Promoted and elm as Promoted
     And "db" was never promoted twice
+
+  Scenario: A service runs somewhere
+    Given the cluster in "database.yaml"
+    Then "db" and "vm" run somewhere
+    And "db" is promoted somewhere
+    When option "target-role" of resource "vm" is set to "Stopped"
+    And option "target-role" of resource "dbs" is set to "Unpromoted"
+    Then "db" runs somewhere
+    # found: vm runs nowhere
+    And "vm" runs somewhere
+    # found: as Unpromoted
+    And "db" is promoted somewhere
+
+  Scenario: Downtimes and durations
+    Given the cluster in "shop.yaml"
+    Then "shop" was down for at most 0 seconds
+    When the stop of "web" takes 15 seconds on "ash"
+    And the start of "web" takes 10 seconds
+    And node "ash" goes into standby
+    Then "shop" was down for at most 27 seconds
+    And "disk" was down for at most 2 seconds
+    # found: shop was down for 27s
+    And "shop" was down for at most 26 seconds
+    When "web" dies
+    Then "disk" was down for at most 0 seconds
+    # found: web is still down
+    And "web" was down for at most 1 hour
+    When 1 minute passes
+    # found: web was down for
+    Then "web" was down for at most 11 seconds
+    When the fencing of node "oak" takes 40 seconds
+    And node "oak" loses power
+    Then "shop" was down for at most 52 seconds
+    # found: shop was down for 52s
+    And "shop" was down for at most 51 seconds
+
+  Scenario: An operation that takes longer than its timeout
+    Given the cluster in "shop.yaml"
+    And before the cluster starts, the start of "mail" takes 1 hour
+    # found: mail never ran
+    Then "mail" was down for at most 1 hour
+    # found: start mail did not succeed
+    And in this order: start disk, start mail
+    # found: start mail on elm (timed out)
+    And "mail" was started
 
   Scenario: A failed examination
     Given the cluster in "shop.yaml"

@@ -356,3 +356,24 @@ Feature: Steps that pass without checking what they say
     Then node "ash" was fenced
     When 10 seconds pass
     Then node "ash" was not fenced
+
+  Scenario: Orders that hold only because actions are quick
+    Given the cluster in "shop.yaml"
+    Then "disk" was started before "web" was started
+    # warning: if the start of mail on elm takes 2s, start web on ash does not wait for it
+    And "mail" was started before "web" was started
+    When node "elm" loses power
+    And the stop of "web" takes 10 seconds
+    And node "ash" goes into standby
+    Then in this order: fence elm, start mail
+    And "web" was stopped on "ash" before "web" was started on "oak"
+    # warning: if the fencing of elm takes
+    And in this order: fence elm, start web
+
+  Scenario: Durations that nothing meets
+    Given the cluster in "shop.yaml"
+    # warning: [unnoticed-fault]
+    When the stop of "web" takes 10 seconds
+    # warning: [unnoticed-fault]
+    And the fencing of node "ash" takes 10 seconds
+    Then "web" runs somewhere

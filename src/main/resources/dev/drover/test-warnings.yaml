@@ -61,6 +61,13 @@ Steps that test less than they say:
       - The later action also happened before the earlier one.
 
       Name the members, their nodes, or each occurrence.
+  unenforced-order:
+    text: |-
+      The later action does not wait for the earlier one. The order holds only
+      because a simulated operation takes one second, and it fails if the
+      earlier action takes as long as the warning says.
+
+      Add an order constraint or a rule, or expect the actions separately.
   untested-period:
     text: |-
       One of the following applies:

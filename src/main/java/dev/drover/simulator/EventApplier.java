@@ -167,6 +167,8 @@ final class EventApplier {
       }
     } else if (event instanceof ScenarioEvent.Switchover request) {
       world.replaceConfiguration(switchovers.begin(request, world.configuration()));
+    } else if (event instanceof ScenarioEvent.FencingTakes takes) {
+      faults.durations().add(takes);
     } else if (event instanceof ChainEvent change) {
       world.changeChains(change);
     } else if (event instanceof ScenarioEvent.LeaderChanges) {
@@ -258,6 +260,8 @@ final class EventApplier {
     } else if (event instanceof AgentEvent.OperationHangs hangs) {
       faults.add(hangs, services);
       monitors.failMonitorsOf(services);
+    } else if (event instanceof AgentEvent.OperationTakes takes) {
+      faults.durations().add(takes, services);
     } else if (event instanceof AgentEvent.AgentRepaired repaired) {
       faults.repair(repaired, services);
     } else if (event instanceof AgentEvent.ServiceDies dies) {

@@ -17,7 +17,6 @@ import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import dev.drover.simulator.scenario.Expectation;
-import dev.drover.simulator.scenario.Expectation.ActionPattern;
 import dev.drover.simulator.signer.DoubleVoteCheck;
 import dev.drover.verification.Observations;
 import dev.drover.verification.Verification;
@@ -26,6 +25,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /** Checks the expectations of a step against its report. */
 public final class ExpectationChecker {
   private final StepReport step;
-  private final List<PerformedAction> earlierActions;
+  private final List<StepReport> earlierSteps;
   private final Configuration configuration;
   private final PerformedActionLog actionLog;
   private final SharedNodeChecks sharedNodeChecks;
@@ -46,10 +46,10 @@ public final class ExpectationChecker {
     this(step, List.of());
   }
 
-  /** Creates a checker that can also measure the time since actions of earlier steps. */
-  ExpectationChecker(StepReport step, List<PerformedAction> earlierActions) {
+  /** Creates a checker that can also measure the time since what happened in earlier steps. */
+  ExpectationChecker(StepReport step, List<StepReport> earlierSteps) {
     this.step = step;
-    this.earlierActions = earlierActions;
+    this.earlierSteps = earlierSteps;
     configuration = step.configuration();
     actionLog = new PerformedActionLog(step);
     sharedNodeChecks =
@@ -70,11 +70,16 @@ public final class ExpectationChecker {
     } else if (expectation instanceof Expectation.DoesNotRun absent) {
       return checkDoesNotRun(absent);
     } else if (expectation instanceof Expectation.ActionDoneInTime timed) {
-      return new TimingChecks(step, earlierActions).check(timed);
+      return new TimingChecks(step, earlierSteps).check(timed);
     } else if (expectation instanceof Expectation.ActionNotDoneWithin timed) {
-      return new TimingChecks(step, earlierActions).check(timed);
+      return new TimingChecks(step, earlierSteps).check(timed);
     } else if (expectation instanceof Expectation.Stopped stopped) {
       return checkRuns(stopped.resource(), null, List.of());
+    } else if (expectation instanceof Expectation.RunsSomewhere somewhere) {
+      return checkRunsSomewhere(somewhere);
+    } else if (expectation instanceof Expectation.LongestDowntime downtime) {
+      return DowntimeCheck.findMismatch(
+          downtime, Stream.concat(earlierSteps.stream(), Stream.of(step)).toList());
     } else if (expectation instanceof Expectation.NodeIs is) {
       return checkViews(is.seenBy(), view -> checkNodeCondition(view, is));
     } else if (expectation instanceof Expectation.ResourceIs is) {
@@ -103,7 +108,7 @@ public final class ExpectationChecker {
           .findFirst()
           .map(done -> "it did " + PerformedActionLog.describe(done));
     } else if (expectation instanceof Expectation.ActionsInOrder inOrder) {
-      return checkOrder(inOrder);
+      return new ExpectedOrder(inOrder, step).findMismatch();
     } else if (expectation instanceof Expectation.FindingReported finding) {
       return checkViews(null, view -> checkFinding(view, finding));
     } else if (expectation instanceof Expectation.NoAction) {
@@ -216,6 +221,18 @@ public final class ExpectationChecker {
           .filter(place -> absent.nodes().contains(place.getKey()))
           .anyMatch(place -> role == null || matchesRole(place.getValue(), role))) {
         return Optional.of(describePart(absent.resource(), service, rolesByMachine));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> checkRunsSomewhere(Expectation.RunsSomewhere expected) {
+    Role wanted = Objects.requireNonNullElse(expected.role(), Role.STARTED);
+    for (String service : services(expected.resource())) {
+      Map<String, Role> rolesByMachine =
+          SimulatedMachines.rolesByMachine(step.servicesAfter(), service);
+      if (rolesByMachine.values().stream().noneMatch(role -> matchesRole(role, wanted))) {
+        return Optional.of(describePart(expected.resource(), service, rolesByMachine));
       }
     }
     return Optional.empty();
@@ -345,23 +362,6 @@ public final class ExpectationChecker {
     return mismatchUnless(
         count == expected.count(),
         () -> expected.resource() + " has failed " + count + " times on " + expected.node());
-  }
-
-  private Optional<String> checkOrder(Expectation.ActionsInOrder inOrder) {
-    PerformedAction last = null;
-    for (ActionPattern actionPattern : inOrder.actions()) {
-      PerformedAction after = last;
-      Optional<PerformedAction> next =
-          actionLog.find(actionPattern).stream()
-              .filter(PerformedAction::succeeded)
-              .filter(done -> after == null || !done.startTime().isBefore(after.endTime()))
-              .findFirst();
-      if (next.isEmpty()) {
-        return Optional.of(actionPattern.description() + " is missing; " + actionLog.describe());
-      }
-      last = next.get();
-    }
-    return Optional.empty();
   }
 
   private Optional<String> checkEveryStateChange(

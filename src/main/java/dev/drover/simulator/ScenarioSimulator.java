@@ -51,7 +51,7 @@ public final class ScenarioSimulator {
   private final SimulatedMachines machines;
   private final SimulatedWorld world;
   private final EventApplier eventApplier;
-  private final List<PerformedAction> earlierActions = new ArrayList<>();
+  private final List<StepReport> earlierSteps = new ArrayList<>();
   private ChainHistory chainHistory;
 
   /**
@@ -117,12 +117,12 @@ public final class ScenarioSimulator {
    */
   public StepReport run(Step step, List<Expectation> additionalExpectations) {
     StepReport unchecked = runUnchecked(step);
-    ExpectationChecker checker = new ExpectationChecker(unchecked, earlierActions);
+    ExpectationChecker checker = new ExpectationChecker(unchecked, earlierSteps);
     List<ExpectationResult> expectationResults =
         Stream.concat(step.expectations().stream(), additionalExpectations.stream())
             .map(checker::check)
             .toList();
-    earlierActions.addAll(unchecked.performedActions());
+    earlierSteps.add(unchecked);
     return new StepReport(
         step,
         unchecked.startTime(),

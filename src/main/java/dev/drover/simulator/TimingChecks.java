@@ -20,10 +20,10 @@ final class TimingChecks {
   private final PerformedActionLog actionLog;
   private final PerformedActionLog earlierLog;
 
-  TimingChecks(StepReport step, List<PerformedAction> earlierActions) {
+  TimingChecks(StepReport step, List<StepReport> earlierSteps) {
     this.step = step;
     actionLog = new PerformedActionLog(step);
-    earlierLog = new PerformedActionLog(step.configuration(), earlierActions);
+    earlierLog = new PerformedActionLog(step.configuration(), earlierSteps.stream().flatMap(each -> each.performedActions().stream()).toList());
   }
 
   Optional<String> check(ActionDoneInTime expected) {

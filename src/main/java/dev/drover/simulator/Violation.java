@@ -105,6 +105,10 @@ public record Violation(Kind kind, String subject, List<String> resources, Strin
       return limit.resources();
     } else if (invariant instanceof Expectation.Runs runs) {
       return List.of(runs.resource());
+    } else if (invariant instanceof Expectation.RunsSomewhere runs) {
+      return List.of(runs.resource());
+    } else if (invariant instanceof Expectation.LongestDowntime downtime) {
+      return List.of(downtime.resource());
     } else if (invariant instanceof Expectation.Stopped stopped) {
       return List.of(stopped.resource());
     } else if (invariant instanceof Expectation.ActionNotDone never

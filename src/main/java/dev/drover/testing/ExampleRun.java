@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The results of the rule examples in one run of {@code drover test}.
@@ -34,11 +35,7 @@ record ExampleRun(List<ExampleResult> results, Map<Path, InputException> invalid
     return new ExampleRun(results, invalidFiles);
   }
 
-  boolean hasWarnings() {
-    return results.stream().anyMatch(result -> !result.warnings().isEmpty());
-  }
-
-  boolean holds() {
-    return results.stream().allMatch(ExampleResult::holds);
+  Stream<String> warnings() {
+    return results.stream().flatMap(result -> result.warnings().stream()).map(Object::toString);
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.testing;
 
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.loading.InputSources;
@@ -12,15 +13,13 @@ import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.reader.TagFilter;
-import dev.drover.simulator.report.JUnitReport;
+import dev.drover.simulator.report.RunFailure;
 import dev.drover.simulator.report.TestReport;
 import dev.drover.simulator.report.TestResult;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.ScenarioWarning;
 import dev.drover.simulator.warning.ScenarioWarnings;
 import java.io.IOException;
-import java.io.Writer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,15 +53,7 @@ public final class TestSuite {
       ScenarioFilter selection,
       List<TagFilter> tags,
       boolean explain,
-      boolean isStrict,
-      @Nullable Path junitFile) {}
-
-  /** How a run has ended. */
-  public enum Outcome {
-    PASSED,
-    FAILED,
-    UNREADABLE_FILES
-  }
+      boolean isStrict) {}
 
   /** A scenario with its last result. */
   private static final class Test {
@@ -87,7 +78,7 @@ public final class TestSuite {
    * @param failure why it cannot be read; null if it can
    */
   private record TestFile(
-      List<Test> tests, Set<Path> sources, @Nullable Exception failure, boolean hasWarnings) {}
+      List<Test> tests, Set<Path> sources, @Nullable Exception failure, List<InputProblem> warnings) {}
 
   private final Options options;
   private final TestOutput output;
@@ -142,7 +133,7 @@ public final class TestSuite {
    * @return empty if the run was cancelled
    * @throws InputException if there is no test, or the tags select none
    */
-  public Optional<Outcome> run(Supplier<Scheduler> schedulerSupplier, BooleanSupplier isCancelled)
+  public Optional<TestRun> run(Supplier<Scheduler> schedulerSupplier, BooleanSupplier isCancelled)
       throws IOException, InputException {
     long start = System.nanoTime();
     Map<String, String> unreadableFiles = readFiles();
@@ -174,23 +165,27 @@ public final class TestSuite {
             examples.results(),
             unreadableFiles.size(),
             Duration.ofNanos(System.nanoTime() - start)));
-    if (options.junitFile() != null) {
-      try (Writer writer = Files.newBufferedWriter(options.junitFile())) {
-        JUnitReport.write(results, examples.results(), unreadableFiles, writer);
-      }
-    }
-    if (!unreadableFiles.isEmpty()) {
-      return Optional.of(Outcome.UNREADABLE_FILES);
-    }
-    if (options.isStrict()
-        && (examples.hasWarnings() || files.values().stream().anyMatch(TestFile::hasWarnings))) {
-      output.report("FAILED: `--strict` allows no warnings about the files");
-      return Optional.of(Outcome.FAILED);
-    }
+    TestRun run = new TestRun(results, examples.results(), unreadableFiles, List.of());
     return Optional.of(
-        examples.holds() && results.stream().allMatch(TestResult::holds)
-            ? Outcome.PASSED
-            : Outcome.FAILED);
+        options.isStrict() && unreadableFiles.isEmpty() ? rejectWarnings(run, examples) : run);
+  }
+
+  private TestRun rejectWarnings(TestRun run, ExampleRun examples) {
+    List<String> warnings =
+        Stream.concat(
+                files.values().stream().flatMap(file -> file.warnings().stream()).map(Object::toString),
+                examples.warnings())
+            .toList();
+    if (warnings.isEmpty()) {
+      return run;
+    }
+    RunFailure failure =
+        new RunFailure(
+            "the files cause no warnings",
+            "`--strict` allows no warnings about the files",
+            String.join("\n", warnings));
+    output.report("FAILED: " + failure.summary());
+    return run.with(failure);
   }
 
   /** Reads the files that are new or cannot be read, and returns the problems of the latter. */
@@ -226,11 +221,11 @@ public final class TestSuite {
           scenarios.stream().map(scenario -> new Test(path, scenario, !files.isEmpty())).toList(),
           InputSources.of(path, scenarios),
           null,
-          !warnings.isEmpty());
+          List.copyOf(warnings));
     } catch (InputException invalid) {
-      return new TestFile(List.of(), InputSources.ofInvalid(path, invalid), invalid, false);
+      return new TestFile(List.of(), InputSources.ofInvalid(path, invalid), invalid, List.of());
     } catch (IOException unreadable) {
-      return new TestFile(List.of(), InputSources.of(path, List.of()), unreadable, false);
+      return new TestFile(List.of(), InputSources.of(path, List.of()), unreadable, List.of());
     } finally {
       warnings.forEach(warning -> output.warning(warning.toString()));
     }
@@ -277,12 +272,13 @@ public final class TestSuite {
 
   private TestResult run(Test test, Scheduler scheduler) {
     long start = System.nanoTime();
-    List<StepReport> steps = simulate(test.scenario, scheduler, false);
-    List<ScenarioWarning> warnings = ScenarioWarnings.find(test.scenario, steps);
+    TransitionPlanner planner = ScenarioDecisions.forScenario(scheduler, false, test.scenario);
+    List<StepReport> steps = ScenarioSimulator.run(planner, test.scenario);
+    List<ScenarioWarning> warnings = ScenarioWarnings.find(test.scenario, steps, planner);
     boolean passed =
         steps.stream().allMatch(StepReport::holds) && (!options.isStrict() || warnings.isEmpty());
     if (options.explain() && !passed) {
-      steps = simulate(test.scenario, scheduler, true);
+      steps = ScenarioSimulator.run(ScenarioDecisions.forScenario(scheduler, true, test.scenario), test.scenario);
     }
     // The steps of a passed test are not reported, and would fill the memory.
     return new TestResult(
@@ -292,12 +288,6 @@ public final class TestSuite {
         Duration.ofNanos(System.nanoTime() - start),
         warnings,
         options.isStrict());
-  }
-
-  private static List<StepReport> simulate(
-      Scenario scenario, Scheduler scheduler, boolean withDerivations) {
-    return ScenarioSimulator.run(
-        ScenarioDecisions.forScenario(scheduler, withDerivations, scenario), scenario);
   }
 
   private void report(Test test) {

@@ -1,5 +1,6 @@
 package dev.drover.cucumber;
 
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.SchedulerLoader;
@@ -149,7 +150,7 @@ public final class CucumberSteps {
       simulate();
     }
     List<String> warnings =
-        new ArrayList<>(check(ScenarioWarnings.find(simulated, reports)).describeWarnings());
+        new ArrayList<>(check(ScenarioWarnings.find(simulated, reports, planner())).describeWarnings());
     checkInput();
     warnings.addAll(inputWarnings);
     for (String warning : warnings) {
@@ -186,9 +187,12 @@ public final class CucumberSteps {
   private void simulate() throws InputException {
     simulated = builder.build(name, warning -> inputWarnings.add(warning.toString()));
     reports =
-        ScenarioSimulator.run(
-            ScenarioDecisions.forScenario(scheduler(), false, simulated), simulated);
+        ScenarioSimulator.run(planner(), simulated);
     check(List.of());
+  }
+
+  private TransitionPlanner planner() {
+    return ScenarioDecisions.forScenario(scheduler(), false, simulated);
   }
 
   private TestResult check(List<ScenarioWarning> warnings) {

@@ -33,7 +33,7 @@ class InsertionOrderTest {
           run.decisions().stream()
               .filter(each -> covered.addAll(each.rules()) || Sweeps.includes(Path.of(run.name())))
               .toList();
-      runs.add(new ScenarioRun(run.name(), run.scenario(), chosen, run.reports()));
+      runs.add(new ScenarioRun(run.name(), run.scenario(), chosen, run.reports(), run.scheduler()));
     }
     none(different(runs.stream(), 1));
   }

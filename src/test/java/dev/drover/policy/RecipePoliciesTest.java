@@ -3,6 +3,7 @@ package dev.drover.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.CibWriter;
 import dev.drover.format.cib.TestCibFiles;
@@ -57,10 +58,9 @@ class RecipePoliciesTest {
             DynamicTest.dynamicTest(
                 scenario.name(),
                 () -> {
-                  List<StepReport> reports =
-                      ScenarioSimulator.run(
-                          RecipePolicies.scheduler()::decideWithAgentCalls, scenario);
-                  StrictAssertions.assertPasses(feature.toString(), scenario, reports);
+TransitionPlanner planner = RecipePolicies.scheduler()::decideWithAgentCalls;
+List<StepReport> reports = ScenarioSimulator.run(planner, scenario);
+                  StrictAssertions.assertPasses(feature.toString(), scenario, reports, planner);
                 }));
       }
     }

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param decisions the decisions in the order in which they were made
  */
 public record ScenarioRun(
-    String name, Scenario scenario, List<RecordedDecision> decisions, List<StepReport> reports) {
+    String name, Scenario scenario, List<RecordedDecision> decisions, List<StepReport> reports, Scheduler scheduler) {
   static final Path FOLDER = Path.of("scenarios");
 
   /** A decision with its reasons, and the state and time for which it was made. */
@@ -64,7 +64,7 @@ public record ScenarioRun(
 
   /** Fails for an unmet expectation, and for any warning. */
   public void assertPassesStrictly() {
-    StrictAssertions.assertPasses(name, scenario, reports);
+    StrictAssertions.assertPasses(name, scenario, reports, scheduler::decideWithAgentCalls);
   }
 
   private static final class Shipped {
@@ -103,7 +103,7 @@ public record ScenarioRun(
         && WithoutWorkers.differs(scenario, asked.get(0).decision())) {
       WithoutWorkers.run(planner, scenario);
     }
-    return new ScenarioRun(name, scenario, List.copyOf(asked), reports);
+    return new ScenarioRun(name, scenario, List.copyOf(asked), reports, scheduler);
   }
 
   private static List<Path> files() {

@@ -1,5 +1,6 @@
 package dev.drover.simulator;
 
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
 import dev.drover.levels.TestLevel;
@@ -50,9 +51,8 @@ class ScenariosTest {
   }
 
   private void run(Path file, Scenario scenario) {
+    TransitionPlanner planner = TestPlanners.explaining(scheduler);
     StrictAssertions.assertPasses(
-        file.toString(),
-        scenario,
-        ScenarioSimulator.run(TestPlanners.explaining(scheduler), scenario));
+        file.toString(), scenario, ScenarioSimulator.run(planner, scenario), planner);
   }
 }

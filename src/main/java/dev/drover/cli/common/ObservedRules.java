@@ -62,24 +62,21 @@ public final class ObservedRules {
     warnings.values().removeIf(warning -> rule != null && rule.equals(warning.rule()));
   }
 
+  public List<String> warnings() {
+    return warnings.values().stream()
+        .sorted(BY_TEXT)
+        .map(warning -> PrintableText.of(warning.toString()))
+        .toList();
+  }
+
   /** Prints the warnings, and returns their number. */
   public int print(PrintWriter err) {
-    warnings.values().stream()
-        .sorted(BY_TEXT)
-        .forEach(warning -> Diagnostics.warning(err, PrintableText.of(warning.toString())));
+    warnings().forEach(warning -> Diagnostics.warning(err, warning));
     return warnings.size();
   }
 
-  /** Warns of those fired rules that left no conclusion, and returns their number. */
-  public int printRulesWithoutConclusion(List<RuleDescription> fired, PrintWriter err) {
-    List<RuleDescription> idle =
-        fired.stream().filter(rule -> !concludingRules.contains(rule.name())).toList();
-    for (RuleDescription rule : idle) {
-      Diagnostics.warning(
-          err,
-          "%s:%d: the rule `%s` fired, but no decision ended with a conclusion of it%nhint: a conclusion disappears when a later fact makes a `not` false; `drover inspect rule` shows that fact"
-              .formatted(rule.file(), rule.line(), rule.name()));
-    }
-    return idle.size();
+  /** Returns whether a conclusion of a rule has lasted until the end of a decision. */
+  boolean hasConcluded(RuleDescription rule) {
+    return concludingRules.contains(rule.name());
   }
 }

@@ -17,6 +17,7 @@ import dev.drover.testing.UnfiredRules;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -93,34 +94,33 @@ public final class RuleReview {
       if (Policy.isAt(folder) && !clusters.isEmpty()) {
         RuleWarnings.printUnknownNames(folder, clusters, err);
       }
-      printUnfiredRules(canRunChecks, err);
+      findUnfiredRules(canRunChecks).ifPresent(warning -> Diagnostics.warning(err, warning));
     } catch (InvalidRulesException savedMeanwhile) {
       Diagnostics.error(err, savedMeanwhile);
     }
     err.flush();
   }
 
-  /** Warns of the user's rules that never fired, and returns their number. */
-  public int printUnfiredRules(boolean canRunChecks, PrintWriter err) {
+  /** Returns the warning about the user's rules that never fired; empty if all have. */
+  public Optional<String> findUnfiredRules(boolean canRunChecks) {
     Recording recorded = recording;
     if (recorded == null) {
-      return 0;
+      return Optional.empty();
     }
     List<RuleDescription> unfired =
         recorded.own.stream()
             .filter(rule -> canRunChecks || !StageNames.onlyReports(rule.stage()))
             .filter(rule -> !recorded.coverage.hasFired(rule))
             .toList();
-    if (!unfired.isEmpty()) {
-      Diagnostics.warning(
-          err,
+    if (unfired.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
           "%d of your rules never fired:%n%s%nhint: %s"
               .formatted(
                   unfired.size(),
                   UnfiredRules.describe(unfired, recorded.rules, recorded.coverage).stripTrailing(),
                   adviseOn(unfired.get(0))));
-    }
-    return unfired.size();
   }
 
   private String adviseOn(RuleDescription rule) {
@@ -130,14 +130,18 @@ public final class RuleReview {
             .formatted(ShellCommand.quote(rule.name()), ShellCommand.quote(folder.toString()));
   }
 
-  /** Returns the user's rules that have fired in a decision. */
-  public List<RuleDescription> firedRules() {
+  /** Returns a warning for each of the user's rules that has fired, but left no conclusion. */
+  public List<String> findRulesWithoutConclusion(ObservedRules observed) {
     Recording recorded = recording;
     return recorded == null
         ? List.of()
         : recorded.own.stream()
             .filter(rule -> !StageNames.onlyReports(rule.stage()))
             .filter(recorded.coverage::hasFired)
+            .filter(rule -> !observed.hasConcluded(rule))
+            .map(rule ->
+                "%s:%d: the rule `%s` fired, but no decision ended with a conclusion of it%nhint: a conclusion disappears when a later fact makes a `not` false; `drover inspect rule` shows that fact"
+                    .formatted(recorded.rules.displayPath(rule.file()), rule.line(), rule.name()))
             .toList();
   }
 }

@@ -74,6 +74,13 @@ public final class RuleWarnings {
 
   /** Warns of each name in the rules that none of the clusters has, and returns their number. */
   public static int printUnknownNames(Path folder, List<ClusterState> clusters, PrintWriter err) {
+    List<String> warnings = findUnknownNames(folder, clusters);
+    warnings.forEach(warning -> Diagnostics.warning(err, warning));
+    return warnings.size();
+  }
+
+  /** Returns the warnings that {@link #printUnknownNames} prints. */
+  public static List<String> findUnknownNames(Path folder, List<ClusterState> clusters) {
     ClusterNames names =
         new ClusterNames(new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
     clusters.stream().distinct().forEach(cluster -> addNames(cluster, names));
@@ -91,8 +98,7 @@ public final class RuleWarnings {
       }
     }
     problems.addAll(findUnknownGuardedOptions(folder, clusters));
-    problems.forEach(problem -> Diagnostics.warning(err, problem.toString()));
-    return problems.size();
+    return problems.stream().map(RuleProblem::toString).toList();
   }
 
   /**

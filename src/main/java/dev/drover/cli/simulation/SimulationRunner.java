@@ -3,6 +3,7 @@ package dev.drover.cli.simulation;
 import dev.drover.change.ClusterLimits;
 import dev.drover.change.FileStore;
 import dev.drover.cli.common.HistoryReport;
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.StatePositionFinder;
@@ -386,10 +387,10 @@ final class SimulationRunner {
       Path file, SimulationInput.ScenarioInput input, List<String> warnings)
       throws IOException, InputException {
     Scenario scenario = input.scenario();
-    List<StepReport> steps =
-        ScenarioSimulator.run(
-            ScenarioDecisions.forScenario(scheduler(), outputOptions.explain, scenario), scenario);
-    List<ScenarioWarning> found = new ArrayList<>(ScenarioWarnings.find(scenario, steps));
+    TransitionPlanner planner =
+        ScenarioDecisions.forScenario(scheduler(), outputOptions.explain, scenario);
+    List<StepReport> steps = ScenarioSimulator.run(planner, scenario);
+    List<ScenarioWarning> found = new ArrayList<>(ScenarioWarnings.find(scenario, steps, planner));
     if (!outputOptions.isStrict) {
       // It is usual to simulate events only to see what follows.
       found.removeIf(warning -> warning.kind() == ScenarioWarning.Kind.NO_EXPECTATION);

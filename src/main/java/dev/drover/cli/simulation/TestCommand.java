@@ -14,14 +14,19 @@ import dev.drover.loading.ScenarioFilter;
 import dev.drover.rules.RuleCoverage;
 import dev.drover.rules.check.LikelyMistakes;
 import dev.drover.rules.source.Policy;
+import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.SkippedRuleFiles;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.reader.FeatureSentences;
 import dev.drover.simulator.reader.FeatureSentences.Sentence;
 import dev.drover.simulator.reader.FeatureSentences.SentenceKind;
 import dev.drover.simulator.reader.TagFilter;
+import dev.drover.simulator.report.RunFailure;
+import dev.drover.simulator.report.TestResult;
 import dev.drover.testing.CoverageReport;
+import dev.drover.testing.MutationReport;
 import dev.drover.testing.TestFiles;
+import dev.drover.testing.TestRun;
 import dev.drover.testing.TestSuite;
 import dev.drover.testing.UnusedFiles;
 import java.io.IOException;
@@ -106,6 +111,12 @@ public final class TestCommand implements Callable<Integer> {
       description = "Like --coverage, and exit with 1 if a smaller share of your rules has fired.")
   private int minCoverage;
 
+  @Option(
+      names = "--mutate",
+      description =
+          "Also run the scenarios without each rule of the policy, and exit with 1 if they all pass without one.")
+  private boolean mutates;
+
   @Option(names = "--steps", description = "List the available Gherkin steps, and run nothing.")
   private boolean listSentences;
 
@@ -113,7 +124,7 @@ public final class TestCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InputException {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     if (listSentences) {
       printSentences(out);
       return ExitCode.OK.number();
@@ -122,58 +133,147 @@ public final class TestCommand implements Callable<Integer> {
       throw new UsageException("found `--min-coverage " + minCoverage + "`, expected 0 to 100");
     }
     showCoverage |= minCoverage > 0;
+    if (watch) {
+      watchTests();
+      return ExitCode.OK.number();
+    }
+    TestRun run;
+    try {
+      run = runTests();
+    } catch (InputException | IOException | RuntimeException failure) {
+      writeReport(TestRun.abortedBy(Diagnostics.messages(failure)));
+      throw failure;
+    }
+    out.flush();
+    writeReport(run);
+    if (!run.unreadableFiles().isEmpty()) {
+      return ExitCode.BAD_DATA.number();
+    }
+    return (run.hasPassed() ? ExitCode.OK : ExitCode.EXPECTATION_FAILED).number();
+  }
+
+  private void writeReport(TestRun run) throws IOException {
+    if (junitFile != null) {
+      run.writeJUnitReport(junitFile);
+    }
+  }
+
+  private void watchTests() throws IOException, InputException {
+    if (showCoverage || mutates) {
+      throw new UsageException(
+          "`--watch` cannot be used with " + (mutates ? "`--mutate`" : "`--coverage`"));
+    }
+    TestSuite.Options options = selectTests();
+    TestFiles.checkExistence(options.paths());
+    new TestWatch(new TestSuite(options, output()), options.paths(), rules(), junitFile, out(), err())
+        .run();
+  }
+
+  private TestSuite.Options selectTests() throws IOException {
     useTestsOfPolicy();
-    Path shippedRules = DefaultScheduler.installationFolder().resolve("rules");
-    Path rules = rulesFolder == null ? shippedRules : rulesFolder;
-    PrintWriter err = spec.commandLine().getErr();
     ScenarioFilter selection = new ScenarioFilter();
     List<Path> tests = paths.isEmpty() ? shippedTests() : selection.takeLines(paths);
     List<TagFilter> filters = tags.stream().map(this::parseTags).toList();
-    TestSuite suite =
-        new TestSuite(
-            new TestSuite.Options(tests, selection, filters, explain, isStrict, junitFile),
-            new TerminalTestOutput(out, err));
-    if (watch) {
-      if (showCoverage) {
-        throw new UsageException("`--watch` cannot be used with `--coverage`");
-      }
-      TestFiles.checkExistence(tests);
-      new TestWatch(suite, tests, rules, out, err).run();
-      return ExitCode.OK.number();
+    return new TestSuite.Options(tests, selection, filters, explain, isStrict);
+  }
+
+  private TestRun runTests() throws IOException, InputException {
+    TestSuite.Options options = selectTests();
+    Path rules = rules();
+    if (mutates && !Policy.isAt(rules)) {
+      throw new UsageException(
+          "`--mutate` needs a policy; name its directory, which has a `%s`, with `--rules`"
+              .formatted(PolicyManifest.FILE_NAME));
     }
+    TestSuite suite = new TestSuite(options, output());
     RuleCoverage coverage = new RuleCoverage();
     RuleReview review = new RuleReview(rules);
     ObservedRules observed = new ObservedRules();
-    Supplier<Scheduler> scheduler = loadScheduler(rules, coverage, review, err);
-    ExitCode exitCode =
-        switch (suite.run(observed.observe(scheduler), () -> false).orElseThrow()) {
-          case PASSED -> ExitCode.OK;
-          case FAILED -> ExitCode.EXPECTATION_FAILED;
-          case UNREADABLE_FILES -> ExitCode.BAD_DATA;
-        };
-    UnusedFiles.find(tests, rules, suite.sources())
-        .forEach(unused -> Diagnostics.warning(err, unused.toString()));
-    if (exitCode != ExitCode.BAD_DATA) {
-      int warnings =
-          Policy.isAt(rules)
-              ? reviewPolicy(rules, suite, review, observed, err)
-              : observed.print(err);
-      if (isStrict && warnings > 0) {
-        out.println("FAILED: `--strict` allows no warnings about the rules");
-        exitCode = ExitCode.EXPECTATION_FAILED;
-      }
+    Supplier<Scheduler> scheduler = loadScheduler(rules, coverage, review, err());
+    TestRun run = suite.run(observed.observe(scheduler), () -> false).orElseThrow();
+    UnusedFiles.find(options.paths(), rules, suite.sources())
+        .forEach(unused -> Diagnostics.warning(err(), unused.toString()));
+    if (run.unreadableFiles().isEmpty()) {
+      run =
+          warnOfRules(
+              run,
+              Policy.isAt(rules)
+                  ? reviewPolicy(rules, suite, review, observed)
+                  : observed.warnings());
     }
     if (showCoverage) {
-      CoverageReport report = CoverageReport.of(coverage, rules, shippedRules);
-      out.print(report.text());
-      if (report.percent() < minCoverage && exitCode == ExitCode.OK) {
-        out.printf(
-            "FAILED: %d%% of the rules fired, expected %d%%%n", report.percent(), minCoverage);
-        exitCode = ExitCode.EXPECTATION_FAILED;
-      }
+      run = checkCoverage(run, CoverageReport.of(coverage, rules, shippedRules()));
     }
-    out.flush();
-    return exitCode.number();
+    return mutates ? mutate(run, rules) : run;
+  }
+
+  private TestRun warnOfRules(TestRun run, List<String> warnings) {
+    warnings.forEach(warning -> Diagnostics.warning(err(), warning));
+    if (!isStrict || warnings.isEmpty()) {
+      return run;
+    }
+    return fail(
+        run,
+        new RunFailure(
+            "the rules cause no warnings",
+            "`--strict` allows no warnings about the rules",
+            String.join("\n", warnings)));
+  }
+
+  private TestRun checkCoverage(TestRun run, CoverageReport report) {
+    out().print(report.text());
+    if (report.percent() >= minCoverage) {
+      return run;
+    }
+    return fail(
+        run,
+        new RunFailure(
+            "enough rules fire",
+            "%d%% of the rules fired, expected %d%%".formatted(report.percent(), minCoverage),
+            report.text()));
+  }
+
+  private TestRun mutate(TestRun run, Path policy) {
+    if (!run.unreadableFiles().isEmpty()
+        || run.scenarios().stream().anyMatch(result -> !result.failures().isEmpty())) {
+      out().println("`--mutate` is skipped, because not all scenarios pass");
+      return run;
+    }
+    MutationReport report =
+        MutationReport.of(policy, run.scenarios().stream().map(TestResult::scenario).toList());
+    RunFailure failure = report.failure().orElse(null);
+    if (failure == null) {
+      out().println(report.describeSuccess());
+      return run;
+    }
+    TestRun failed = fail(run, failure);
+    output().report(failure.details());
+    return failed;
+  }
+
+  private TestRun fail(TestRun run, RunFailure failure) {
+    output().report("FAILED: " + failure.summary());
+    return run.with(failure);
+  }
+
+  private Path rules() {
+    return rulesFolder == null ? shippedRules() : rulesFolder;
+  }
+
+  private static Path shippedRules() {
+    return DefaultScheduler.installationFolder().resolve("rules");
+  }
+
+  private PrintWriter out() {
+    return spec.commandLine().getOut();
+  }
+
+  private PrintWriter err() {
+    return spec.commandLine().getErr();
+  }
+
+  private TerminalTestOutput output() {
+    return new TerminalTestOutput(out(), err());
   }
 
   private Supplier<Scheduler> loadScheduler(
@@ -189,22 +289,21 @@ public final class TestCommand implements Callable<Integer> {
         : SchedulerLoader.loadInBackground(rulesFolder, err);
   }
 
-  /** Prints the warnings about a policy, and returns their number. */
-  private int reviewPolicy(
-      Path policy, TestSuite suite, RuleReview review, ObservedRules observed, PrintWriter err)
+  /** Returns the warnings about a policy. */
+  private List<String> reviewPolicy(
+      Path policy, TestSuite suite, RuleReview review, ObservedRules observed)
       throws IOException, InputException {
     LikelyMistakes mistakes = LikelyMistakes.find(policy, Map.of());
-    mistakes.describe().forEach(warning -> Diagnostics.warning(err, warning));
-    int warnings = mistakes.describe().size();
+    List<String> warnings = new ArrayList<>(mistakes.describe());
     if (!suite.clusters().isEmpty()) {
-      warnings += RuleWarnings.printUnknownNames(policy, suite.clusters(), err);
+      warnings.addAll(RuleWarnings.findUnknownNames(policy, suite.clusters()));
     }
     // A mistake in the text of a rule is usually the cause of what the rule did.
     mistakes.inRules().forEach(mistake -> observed.forget(mistake.rule()));
-    warnings += observed.print(err);
+    warnings.addAll(observed.warnings());
     if (runsAllTestsOf(policy, suite)) {
-      warnings += review.printUnfiredRules(true, err);
-      warnings += observed.printRulesWithoutConclusion(review.firedRules(), err);
+      review.findUnfiredRules(true).ifPresent(warnings::add);
+      warnings.addAll(review.findRulesWithoutConclusion(observed));
     }
     return warnings;
   }

@@ -8,6 +8,7 @@ import dev.drover.cli.watch.WatchLoop;
 import dev.drover.format.InputException;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.scheduler.Scheduler;
+import dev.drover.testing.TestRun;
 import dev.drover.testing.TestSuite;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class TestWatch {
   private final TestSuite suite;
   private final Path rules;
+  private final @Nullable Path junitFile;
   private final WatchLoop loop;
   private final PrintWriter err;
   private final RuleReview review;
@@ -30,8 +32,9 @@ final class TestWatch {
   /** Null until the current rules were loaded. */
   private @Nullable Scheduler scheduler;
 
-  TestWatch(TestSuite suite, List<Path> paths, Path rules, PrintWriter out, PrintWriter err) {
+  TestWatch(TestSuite suite, List<Path> paths, Path rules, @Nullable Path junitFile, PrintWriter out, PrintWriter err) {
     this.suite = suite;
+    this.junitFile = junitFile;
     this.rules = rules;
     this.err = err;
     review = new RuleReview(rules);
@@ -61,12 +64,11 @@ final class TestWatch {
 
   private void runTests() {
     try {
-      boolean hasResult =
-          suite
-              .run(this::loadScheduler, loop::hasChanges)
-              .filter(outcome -> outcome != TestSuite.Outcome.UNREADABLE_FILES)
-              .isPresent();
-      if (hasResult) {
+      TestRun run = suite.run(this::loadScheduler, loop::hasChanges).orElse(null);
+      if (run != null && junitFile != null) {
+        run.writeJUnitReport(junitFile);
+      }
+      if (run != null && run.unreadableFiles().isEmpty()) {
         observed.print(err);
         review.print(suite.clusters(), true, err);
       }

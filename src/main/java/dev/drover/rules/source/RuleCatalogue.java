@@ -54,7 +54,7 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
   }
 
   /** Returns a file without the rules of some names. The other rules keep their lines. */
-  static RuleFile withoutRules(RuleFile file, Predicate<String> isRemoved) {
+  public static RuleFile withoutRules(RuleFile file, Predicate<String> isRemoved) {
     return withEditedRules(
         file,
         rule -> isRemoved.test(rule.name()) ? rule.text().replaceAll("[^\\n]", "") : rule.text());

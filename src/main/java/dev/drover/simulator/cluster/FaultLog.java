@@ -48,6 +48,8 @@ public final class FaultLog {
     } else if (event instanceof NodeEvent loss
         && (loss instanceof NodeEvent.LosesPower || loss instanceof NodeEvent.DaemonFails)) {
       add(event, loss.node());
+    } else if (event instanceof ScenarioEvent.FencingTakes slow) {
+      add(event, slow.node());
     } else if (event instanceof NodeEvent.Boots boots) {
       unseenChanges.keySet().removeIf(place -> place.node.equals(boots.node()));
     } else if (event instanceof ScenarioEvent.CheckReturns result

@@ -60,7 +60,11 @@ final class FencingSimulator {
    * @param switchedAfter the time until the power is switched, or until that is first tried
    */
   private record Outcome(
-      Duration duration, Ending ending, Duration waited, Duration switchedAfter) {}
+      Duration duration, Ending ending, Duration waited, Duration switchedAfter) {
+    Outcome lastingAtLeast(Duration time) {
+      return new Outcome(Collections.max(List.of(duration, time)), ending, waited, switchedAfter);
+    }
+  }
 
   /**
    * A fencing that has not ended.
@@ -93,7 +97,8 @@ final class FencingSimulator {
   }
 
   void start(StartedAction planned, FencingAssignment assignment) {
-    Outcome outcome = findOutcome(planned, assignment);
+    Outcome outcome = findOutcome(planned, assignment)
+            .lastingAtLeast(world.faults().durations().useForFencing(assignment.target()));
     StartedAction started = planned.withFencingDelay(outcome.waited);
     Instant switchTime = machines.clock().plus(outcome.duration).minus(SWITCH_DURATION);
     SimulatedTimer.Task end =

@@ -18,6 +18,9 @@ public final class InjectedFaults {
   /** The exit code for a failure without a more specific one. */
   public static final int GENERIC_ERROR = 1;
 
+  static final OperationResult TIMED_OUT =
+      new OperationResult(OperationResult.TIMEOUT, GENERIC_ERROR, "timed out");
+
   private record Fault(
       AgentEvent event,
       Set<String> services,
@@ -56,9 +59,14 @@ public final class InjectedFaults {
   private final List<Fault> faults = new ArrayList<>();
   private final Map<String, Health> faultyDevices = new HashMap<>();
   private final FaultLog log = new FaultLog();
+  private final StatedDurations durations = new StatedDurations(log);
 
   public FaultLog log() {
     return log;
+  }
+
+  public StatedDurations durations() {
+    return durations;
   }
 
   /**
@@ -78,9 +86,8 @@ public final class InjectedFaults {
    * @param services the services of the event's resource
    */
   public void add(AgentEvent.OperationHangs event, Set<String> services) {
-    OperationResult result =
-        new OperationResult(OperationResult.TIMEOUT, GENERIC_ERROR, "timed out");
-    faults.add(new Fault(event, services, event.operation(), event.node(), result, event.times()));
+    faults.add(
+        new Fault(event, services, event.operation(), event.node(), TIMED_OUT, event.times()));
   }
 
   /**
@@ -108,7 +115,7 @@ public final class InjectedFaults {
   }
 
   /** Whether the operation of an event stands for a call; {@code notify} is every notification. */
-  private static boolean covers(String named, String operation) {
+  static boolean covers(String named, String operation) {
     return named.equals(operation)
         || (named.equals("notify") && Notification.labels().contains(operation));
   }

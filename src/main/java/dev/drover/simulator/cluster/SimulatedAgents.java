@@ -30,7 +30,7 @@ public final class SimulatedAgents {
    */
   public record SimulatedOperation(Duration duration, Supplier<OperationResult> result) {}
 
-  /** The time that an operation takes, unless it hangs. */
+  /** The time that an operation takes, unless a scenario says otherwise. */
   public static final Duration DEFAULT_DURATION = Duration.ofSeconds(1);
 
   private static final OperationResult STALLED =
@@ -58,18 +58,30 @@ public final class SimulatedAgents {
     boolean hangs = fault.filter(SimulatedAgents::isTimeout).isPresent();
     PlannedAgentCall call = assignment.call();
     Duration delay = Duration.ofMillis(call.delayMs());
-    if (!hangs) {
-      return new SimulatedOperation(
-          delay.plus(DEFAULT_DURATION),
-          () -> fault.orElseGet(() -> applyOperation(started, entry, node)));
+    if (hangs) {
+      return SimulatedPostgresqlAgent.findStallLimit(
+              call.agent(), entry.task(), call.parameters(), timeoutOf(call, entry))
+          .map(limit -> new SimulatedOperation(delay.plus(limit), () -> STALLED))
+          .orElseGet(() -> timeOut(delay.plus(timeoutOf(call, entry))));
     }
+    Optional<Duration> stated =
+        faults.durations().useForOperation(entry.resource(), operationName(action), node);
+    if (stated.isPresent() && stated.get().compareTo(timeoutOf(call, entry)) >= 0) {
+      return timeOut(delay.plus(timeoutOf(call, entry)));
+    }
+    return new SimulatedOperation(
+        delay.plus(stated.orElse(DEFAULT_DURATION)),
+        () -> fault.orElseGet(() -> applyOperation(started, entry, node)));
+  }
+
+  private static Duration timeoutOf(PlannedAgentCall call, HistoryEntry entry) {
     Duration assumed =
         call.mayTakeLonger() ? TimeoutAdvisor.assume(call.agent(), entry.task()) : Duration.ZERO;
-    Duration timeout = Duration.ofMillis(Math.max(call.timeoutMs(), assumed.toMillis()));
-    return SimulatedPostgresqlAgent.findStallLimit(
-            call.agent(), entry.task(), call.parameters(), timeout)
-        .map(limit -> new SimulatedOperation(delay.plus(limit), () -> STALLED))
-        .orElseGet(() -> new SimulatedOperation(delay.plus(timeout), fault::orElseThrow));
+    return Duration.ofMillis(Math.max(call.timeoutMs(), assumed.toMillis()));
+  }
+
+  private static SimulatedOperation timeOut(Duration after) {
+    return new SimulatedOperation(after, () -> InjectedFaults.TIMED_OUT);
   }
 
   private static boolean isPromotable(StartedAction started) {

@@ -7,8 +7,10 @@ import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.model.plan.Notification;
 import dev.drover.model.task.Task;
+import dev.drover.simulator.cluster.SimulatedAgents;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class AgentEventReader {
   /** The exit code for a failure without a more specific one. */
   private static final int GENERIC_ERROR = 1;
+
+  private static final Duration LONGEST_TIME = Duration.ofDays(1);
 
   /** The calls of an agent. A probe is a monitor that does not recur. */
   private static final List<String> OPERATIONS =
@@ -40,6 +44,8 @@ final class AgentEventReader {
     return switch (eventName) {
       case "fails" -> List.of(readFailure(event.requiredNode(eventName)));
       case "hangs" -> List.of(readHang(event.requiredNode(eventName)));
+      case "takes" -> List.of(readOperationTime(event.requiredNode(eventName)));
+      case "fencing-takes" -> List.of(readFencingTime(event.requiredNode(eventName)));
       case "repaired" -> List.of(readRepair(event.requiredNode(eventName)));
       case "dies" -> List.of(readServiceDeath(event.requiredNode(eventName)));
       case "started-manually" -> List.of(readManualStart(event.requiredNode(eventName)));
@@ -86,6 +92,33 @@ final class AgentEventReader {
         Objects.requireNonNullElse(readOperation(mapReader, true), Task.MONITOR.text()),
         names.readNode(mapReader, "on"),
         readTimes(mapReader));
+  }
+
+  private ScenarioEvent readOperationTime(YamlNode node) {
+    List<String> keys = List.of("resource", "operation", "on", "time");
+    MapReader mapReader = MapReader.open(node, "the time of an operation", keys, problemCollector);
+    return new AgentEvent.OperationTakes(
+        readResource(mapReader),
+        Objects.requireNonNullElse(readOperation(mapReader, true), Task.START.text()),
+        names.readNode(mapReader, "on"),
+        readTime(mapReader));
+  }
+
+  private ScenarioEvent readFencingTime(YamlNode node) {
+    MapReader mapReader =
+        MapReader.open(node, "the time of a fencing", List.of("node", "time"), problemCollector);
+    return new ScenarioEvent.FencingTakes(
+        mapReader.name("node", names::checkNode), readTime(mapReader));
+  }
+
+  private Duration readTime(MapReader mapReader) {
+    mapReader.requiredText("time");
+    Duration time =
+        Objects.requireNonNullElse(mapReader.duration("time"), SimulatedAgents.DEFAULT_DURATION);
+    if (time.isZero() || time.compareTo(LONGEST_TIME) > 0) {
+      problemCollector.add(mapReader.requiredNode("time"), "a time from 1 millisecond to 1 day");
+    }
+    return time;
   }
 
   private ScenarioEvent readRepair(YamlNode node) {

@@ -34,6 +34,8 @@ final class ExpectationReader {
           Map.entry("runs", List.of("on", "role")),
           Map.entry("does-not-run", List.of("on", "role")),
           Map.entry("stopped", List.of()),
+          Map.entry("runs-somewhere", List.of("role")),
+          Map.entry("longest-downtime", List.of("of")),
           Map.entry("ready-for", List.of("on")),
           Map.entry("not-ready-for", List.of("on")),
           Map.entry("node", List.of("is", "seen-by")),
@@ -92,6 +94,12 @@ final class ExpectationReader {
     return switch (type) {
       case "runs", "does-not-run" -> readRuns(mapReader, type);
       case "stopped" -> readForEachResource(mapReader, type, Expectation.Stopped::new);
+      case "runs-somewhere" -> {
+        Role role = readActiveRole(mapReader);
+        yield readForEachResource(
+            mapReader, type, resource -> new Expectation.RunsSomewhere(resource, role));
+      }
+      case "longest-downtime" -> readLongestDowntime(mapReader, type);
       case "never-active-twice" ->
           readForEachResource(mapReader, type, Expectation.NeverActiveTwice::new);
       case "never-signed-twice" ->
@@ -157,17 +165,34 @@ final class ExpectationReader {
     if (on.isEmpty()) {
       mapReader.addMissing("on");
     }
-    Role role = mapReader.role("role");
     if (type.equals("does-not-run")) {
-      if (role == Role.STOPPED) {
-        problemCollector.add(
-            mapReader.requiredNode("role"), "one of Started, Promoted, Unpromoted");
-      }
+      Role role = readActiveRole(mapReader);
       return readForEachResource(
           mapReader, type, resource -> new Expectation.DoesNotRun(resource, on, role));
     }
+    Role role = mapReader.role("role");
     return readForEachResource(
         mapReader, "runs", resource -> new Expectation.Runs(resource, on, role));
+  }
+
+  private @Nullable Role readActiveRole(MapReader mapReader) {
+    Role role = mapReader.role("role");
+    if (role == Role.STOPPED) {
+      problemCollector.add(mapReader.requiredNode("role"), "one of Started, Promoted, Unpromoted");
+    }
+    return role;
+  }
+
+  private List<Expectation> readLongestDowntime(MapReader mapReader, String type) {
+    mapReader.requiredText(type);
+    Duration limit = Objects.requireNonNullElse(mapReader.duration(type), Duration.ZERO);
+    List<Expectation> expectations =
+        readForEachResource(
+            mapReader, "of", resource -> new Expectation.LongestDowntime(resource, limit));
+    if (expectations.isEmpty()) {
+      mapReader.addMissing("of");
+    }
+    return expectations;
   }
 
   private List<Expectation> readNodeCondition(MapReader mapReader) {

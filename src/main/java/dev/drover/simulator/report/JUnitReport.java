@@ -11,6 +11,8 @@ import java.util.Map;
 
 /** Writes the results of tests in the XML format of JUnit, which CI servers show. */
 public final class JUnitReport {
+  private static final String WHOLE_RUN = "drover test";
+
   private final XmlWriter xml;
 
   private JUnitReport(XmlWriter xml) {
@@ -21,11 +23,13 @@ public final class JUnitReport {
    * Writes a document with a suite for each file.
    *
    * @param unreadableFiles the files without results, each with its problem
+   * @param otherFailures these form a further suite
    */
   public static void write(
       List<TestResult> results,
       List<ExampleResult> examples,
       Map<String, String> unreadableFiles,
+      List<RunFailure> otherFailures,
       Writer out) {
     XmlWriter xml = new XmlWriter(out);
     JUnitReport report = new JUnitReport(xml);
@@ -36,6 +40,9 @@ public final class JUnitReport {
         .collect(Grouping.by(each -> each.example().file()))
         .forEach(report::writeExamples);
     unreadableFiles.forEach(report::writeUnreadable);
+    if (!otherFailures.isEmpty()) {
+      report.writeOtherFailures(otherFailures);
+    }
     xml.endElement();
     xml.endDocument();
   }
@@ -76,6 +83,20 @@ public final class JUnitReport {
     xml.startElement(XmlElement.of("testcase").with("name", "can be read").with("classname", file));
     xml.writeTextElement(XmlElement.of("error").with("message", problem), problem);
     xml.endElement();
+    xml.endElement();
+  }
+
+  private void writeOtherFailures(List<RunFailure> failures) {
+    startSuite(WHOLE_RUN, failures.size(), failures.size(), 0, Duration.ZERO);
+    for (RunFailure failure : failures) {
+      xml.startElement(
+          XmlElement.of("testcase")
+              .with("name", failure.requirement())
+              .with("classname", WHOLE_RUN));
+      xml.writeTextElement(
+          XmlElement.of("failure").with("message", failure.summary()), failure.details());
+      xml.endElement();
+    }
     xml.endElement();
   }
 

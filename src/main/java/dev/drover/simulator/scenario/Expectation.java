@@ -86,6 +86,26 @@ public sealed interface Expectation {
     }
   }
 
+  /**
+   * Each part of a resource runs on some node.
+   *
+   * @param role the role that it must have there; null for any active role
+   */
+  record RunsSomewhere(String resource, @Nullable Role role) implements Expectation {
+    @Override
+    public String description() {
+      return resource + (role == null ? " runs" : " is " + role.label()) + " somewhere";
+    }
+  }
+
+  /** A resource serves, and its outages that ended in this step took at most this long in all. */
+  record LongestDowntime(String resource, Duration limit) implements Expectation {
+    @Override
+    public String description() {
+      return resource + " is down for at most " + DurationFormat.format(limit);
+    }
+  }
+
   /** The state of a node as the cluster sees it. */
   enum NodeCondition {
     ONLINE,

@@ -1,5 +1,6 @@
 package dev.drover.simulator.scenario;
 
+import dev.drover.model.DurationFormat;
 import dev.drover.model.status.InstanceName;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
 import java.time.Duration;
@@ -306,6 +307,14 @@ public sealed interface ScenarioEvent
     }
   }
 
+  /** Each fencing or unfencing of a node takes at least this long from now on. */
+  record FencingTakes(String node, Duration time) implements ScenarioEvent {
+    @Override
+    public String description() {
+      return "fencing of " + node + " takes " + DurationFormat.format(time);
+    }
+  }
+
   /** Describes an event that affects a service, a resource agent or a fencing device. */
   sealed interface AgentEvent extends ScenarioEvent {
     /** Returns the name of the resource; for an instance of a clone with its number. */
@@ -354,6 +363,20 @@ public sealed interface ScenarioEvent
       @Override
       public String description() {
         return operation + " of " + resource + " hangs" + describeNode(node) + describeTimes(times);
+      }
+    }
+
+    /**
+     * An operation takes this long from now on, or times out if its timeout is not longer.
+     *
+     * @param node the node on which it does; null for all nodes
+     */
+    record OperationTakes(String resource, String operation, @Nullable String node, Duration time)
+        implements AgentEvent {
+      @Override
+      public String description() {
+        return "%s of %s%s takes %s"
+            .formatted(operation, resource, describeNode(node), DurationFormat.format(time));
       }
     }
 

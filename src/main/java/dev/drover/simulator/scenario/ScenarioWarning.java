@@ -24,6 +24,7 @@ public record ScenarioWarning(
     IDLE_EVENT,
     PARTIAL_ACTION,
     AMBIGUOUS_ORDER,
+    UNENFORCED_ORDER,
     UNTESTED_PERIOD,
     OTHER_STEP,
     UNRELATED_REASON,

@@ -66,6 +66,8 @@ final class FaultWarnings {
       return "start it where it does not run, and let time pass until a monitor or probe finds it";
     } else if (event instanceof NodeEvent) {
       return "the node is off already, so let it come up first";
+    } else if (event instanceof ScenarioEvent.FencingTakes) {
+      return "let a fencing of that node begin afterwards";
     } else if (FaultLog.breaksDevice(event)) {
       return "let a fencing with that device begin afterwards";
     }

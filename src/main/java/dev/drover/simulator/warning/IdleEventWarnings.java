@@ -80,7 +80,9 @@ final class IdleEventWarnings {
         || event instanceof AgentEvent.AgentRepaired) {
       return earlier.stream()
           .noneMatch(each ->
-              each instanceof AgentEvent fault && overlap(fault, (AgentEvent) event, scenario));
+              each instanceof AgentEvent fault
+ && !(fault instanceof AgentEvent.OperationTakes)
+ && overlap(fault, (AgentEvent) event, scenario));
     } else if (scenario.beginsWithHistory()) {
       // A recorded status can contain the remaining faults.
       return false;

@@ -1,5 +1,6 @@
 package dev.drover.simulator.warning;
 
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.simulator.ExpectationChecker;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.ExpectationResult;
@@ -23,8 +24,9 @@ public final class ScenarioWarnings {
    * Returns the warnings in the order of their lines.
    *
    * @param steps the reports of all steps
+   * @param planner decides as in these steps, for variants of the scenario
    */
-  public static List<ScenarioWarning> find(Scenario scenario, List<StepReport> steps) {
+  public static List<ScenarioWarning> find(Scenario scenario, List<StepReport> steps, TransitionPlanner planner) {
     List<ScenarioWarning> warnings = new ArrayList<>(scenario.origin().warnings());
     if (scenario.allExpectations().findAny().isEmpty()) {
       warnings.add(
@@ -47,7 +49,7 @@ public final class ScenarioWarnings {
         Expectation expectation = result.expectation();
         if (result.holds() && !reportedPermanent.contains(expectation)) {
           PassedExpectation passed = new PassedExpectation(expectation, scenario, steps, index);
-          Optional<ScenarioWarning> warning = find(expectation, passed);
+          Optional<ScenarioWarning> warning = find(expectation, passed, planner);
           warning.ifPresent(warnings::add);
           if (warning.isPresent() && passed.isPermanent()) {
             reportedPermanent.add(expectation);
@@ -61,11 +63,11 @@ public final class ScenarioWarnings {
         .toList();
   }
 
-  private static Optional<ScenarioWarning> find(Expectation expectation, PassedExpectation passed) {
+  private static Optional<ScenarioWarning> find(Expectation expectation, PassedExpectation passed, TransitionPlanner planner) {
     if (expectation instanceof Expectation.ActionDone done) {
       return ActionWarnings.findPartial(done.action(), passed);
     } else if (expectation instanceof Expectation.ActionsInOrder order) {
-      return ActionWarnings.find(order, passed);
+      return ActionWarnings.find(order, passed).or(() -> UnenforcedOrderWarnings.find(order, passed, planner));
     } else if (expectation instanceof Expectation.ActionDoneInTime timed) {
       return ActionWarnings.findPartial(timed.action(), passed)
           .or(() -> PeriodWarnings.find(timed, passed));

@@ -157,6 +157,15 @@
 - event: {hangs: {resource: $2, operation: $1, times: $3}}
   sentence: the {word} of {names} hangs everywhere {times}
   example: the start of "web" hangs everywhere 2 times
+- event: {takes: {resource: $2, operation: $1, time: $3}}
+  sentence: the {word} of {names} takes {duration}
+  example: the start of "web" takes 10 seconds
+- event: {takes: {resource: $2, operation: $1, time: $3, on: $4}}
+  sentence: the {word} of {names} takes {duration} on {names}
+  example: the stop of "web" takes 15 seconds on "node1"
+- event: {fencing-takes: {node: $1, time: $2}}
+  sentence: the fencing of node(s) {names} takes {duration}
+  example: the fencing of node "node1" takes 20 seconds
 - event: {repaired: {resource: $2, operation: $1}}
   sentence: the {word} of {names} works again
   example: the stop of "web" works again
@@ -350,6 +359,15 @@
 - expectation: {stopped: $1}
   sentence: "{names} run(s) nowhere"
   example: '"web" runs nowhere'
+- expectation: {runs-somewhere: $1}
+  sentence: "{names} run(s) somewhere"
+  example: '"web" runs somewhere'
+- expectation: {runs-somewhere: $1, role: Promoted}
+  sentence: "{names} is/are promoted somewhere"
+  example: '"db" is promoted somewhere'
+- expectation: {longest-downtime: $2, of: $1}
+  sentence: "{names} was/were down for at most {duration}"
+  example: '"web" was down for at most 30 seconds'
 - expectation: {resource: $1, is: $2}
   sentence: resource(s) {names} is/are {resource-state}
   example: resource "web" is blocked

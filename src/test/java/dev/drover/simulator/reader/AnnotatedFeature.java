@@ -1,5 +1,6 @@
 package dev.drover.simulator.reader;
 
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
 import dev.drover.loading.ScenarioDecisions;
@@ -25,12 +26,11 @@ public record AnnotatedFeature(List<String> lines, List<TestResult> results) {
     Scheduler scheduler = SchedulerLoader.create(Path.of("rules"));
     List<TestResult> results = new ArrayList<>();
     for (Scenario scenario : FeatureReader.read(file, warning -> {})) {
-      List<StepReport> steps =
-          ScenarioSimulator.run(
-              ScenarioDecisions.forScenario(scheduler, false, scenario), scenario);
+      TransitionPlanner planner = ScenarioDecisions.forScenario(scheduler, false, scenario);
+      List<StepReport> steps = ScenarioSimulator.run(planner, scenario);
       results.add(
           new TestResult(
-              name, scenario, steps, Duration.ZERO, ScenarioWarnings.find(scenario, steps), false));
+              name, scenario, steps, Duration.ZERO, ScenarioWarnings.find(scenario, steps, planner), false));
     }
     return new AnnotatedFeature(Files.readAllLines(file), results);
   }
