@@ -211,9 +211,9 @@ Feature: Every check can fail
     Then "web" was down for at most 11 seconds
     When the fencing of node "oak" takes 40 seconds
     And node "oak" loses power
-    Then "shop" was down for at most 52 seconds
-    # found: shop was down for 52s
-    And "shop" was down for at most 51 seconds
+    Then "shop" was down for at most 51 seconds
+    # found: shop was down for 51s
+    And "shop" was down for at most 50 seconds
 
   Scenario: An operation that takes longer than its timeout
     Given the cluster in "shop.yaml"

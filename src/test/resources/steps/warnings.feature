@@ -130,9 +130,11 @@ Feature: Steps that pass without checking what they say
     And before the cluster starts, the monitor of "part" fails on "ash"
     # warning: began before `start one` was complete
     Then in this order: start one, start two
+    # warning: [unenforced-order]
     And in this order: start a, start d
     # warning: also succeeded without waiting
     And in this order: start b, start part
+    # warning: [unenforced-order]
     And in this order: start part, start b, start part
     # warning: never completed before
     And "d" was started within 1 minute after "one" was started
@@ -368,7 +370,7 @@ Feature: Steps that pass without checking what they say
     Then in this order: fence elm, start mail
     And "web" was stopped on "ash" before "web" was started on "oak"
     # warning: if the fencing of elm takes
-    And in this order: fence elm, start web
+    And in this order: fence elm, stop disk
 
   Scenario: Durations that nothing meets
     Given the cluster in "shop.yaml"

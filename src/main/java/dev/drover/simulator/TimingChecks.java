@@ -23,7 +23,10 @@ final class TimingChecks {
   TimingChecks(StepReport step, List<StepReport> earlierSteps) {
     this.step = step;
     actionLog = new PerformedActionLog(step);
-    earlierLog = new PerformedActionLog(step.configuration(), earlierSteps.stream().flatMap(each -> each.performedActions().stream()).toList());
+    earlierLog =
+        new PerformedActionLog(
+            step.configuration(),
+            earlierSteps.stream().flatMap(each -> each.performedActions().stream()).toList());
   }
 
   Optional<String> check(ActionDoneInTime expected) {

@@ -49,7 +49,8 @@ public record MutationReport(int tried, List<String> unnoticed) {
   }
 
   private static boolean passes(Scenario scenario, Scheduler scheduler) {
-    return ScenarioSimulator.run(ScenarioDecisions.forScenario(scheduler, false, scenario), scenario)
+    return ScenarioSimulator.run(
+            ScenarioDecisions.forScenario(scheduler, false, scenario), scenario)
         .stream()
         .allMatch(StepReport::holds);
   }

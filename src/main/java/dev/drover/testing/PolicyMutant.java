@@ -31,14 +31,16 @@ record PolicyMutant(String change, RuleFolder rules) {
       if (rule.isFromPolicy()
           && !rule.stage().equals(StageNames.DIAGNOSE)
           && !RuleMigration.hasAdded(rule)) {
-        String change = "%s:%d: %s".formatted(policy.displayPath(rule.file()), rule.line(), rule.name());
+        String change =
+            "%s:%d: %s".formatted(policy.displayPath(rule.file()), rule.line(), rule.name());
         mutants.add(new PolicyMutant(change, undo(rule.name(), policy, builtIn)));
       }
     }
     for (RuleDescription rule : RuleCatalogue.of(builtIn).rules()) {
       if (!StageNames.onlyReports(rule.stage()) && active.find(rule.name()).isEmpty()) {
         String change =
-            "%s: disable: %s".formatted(policy.path().resolve(PolicyManifest.FILE_NAME), rule.name());
+            "%s: disable: %s"
+                .formatted(policy.path().resolve(PolicyManifest.FILE_NAME), rule.name());
         mutants.add(new PolicyMutant(change, undo(rule.name(), policy, builtIn)));
       }
     }

@@ -78,7 +78,10 @@ public final class TestSuite {
    * @param failure why it cannot be read; null if it can
    */
   private record TestFile(
-      List<Test> tests, Set<Path> sources, @Nullable Exception failure, List<InputProblem> warnings) {}
+      List<Test> tests,
+      Set<Path> sources,
+      @Nullable Exception failure,
+      List<InputProblem> warnings) {}
 
   private final Options options;
   private final TestOutput output;
@@ -173,7 +176,9 @@ public final class TestSuite {
   private TestRun rejectWarnings(TestRun run, ExampleRun examples) {
     List<String> warnings =
         Stream.concat(
-                files.values().stream().flatMap(file -> file.warnings().stream()).map(Object::toString),
+                files.values().stream()
+                    .flatMap(file -> file.warnings().stream())
+                    .map(Object::toString),
                 examples.warnings())
             .toList();
     if (warnings.isEmpty()) {
@@ -278,7 +283,9 @@ public final class TestSuite {
     boolean passed =
         steps.stream().allMatch(StepReport::holds) && (!options.isStrict() || warnings.isEmpty());
     if (options.explain() && !passed) {
-      steps = ScenarioSimulator.run(ScenarioDecisions.forScenario(scheduler, true, test.scenario), test.scenario);
+      steps =
+          ScenarioSimulator.run(
+              ScenarioDecisions.forScenario(scheduler, true, test.scenario), test.scenario);
     }
     // The steps of a passed test are not reported, and would fill the memory.
     return new TestResult(

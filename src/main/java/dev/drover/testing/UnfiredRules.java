@@ -35,7 +35,8 @@ public final class UnfiredRules {
                 rules.files().stream().filter(file -> files.contains(file.name())).toList()));
     StringBuilder text = new StringBuilder();
     for (RuleDescription rule : unfired) {
-      text.append("  %s:%d: %s\n".formatted(rules.displayPath(rule.file()), rule.line(), rule.name()));
+      text.append(
+          "  %s:%d: %s\n".formatted(rules.displayPath(rule.file()), rule.line(), rule.name()));
       if (StageNames.WITH_CHECKS.contains(rule.stage())) {
         Objects.requireNonNull(conditions.get(rule.name())).stream()
             .skip(coverage.countTrueConditions(rule))

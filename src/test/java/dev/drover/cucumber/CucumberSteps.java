@@ -1,9 +1,9 @@
 package dev.drover.cucumber;
 
-import dev.drover.controller.TransitionPlanner;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode.TextPosition;
@@ -150,7 +150,8 @@ public final class CucumberSteps {
       simulate();
     }
     List<String> warnings =
-        new ArrayList<>(check(ScenarioWarnings.find(simulated, reports, planner())).describeWarnings());
+        new ArrayList<>(
+            check(ScenarioWarnings.find(simulated, reports, planner())).describeWarnings());
     checkInput();
     warnings.addAll(inputWarnings);
     for (String warning : warnings) {
@@ -186,8 +187,7 @@ public final class CucumberSteps {
   /** Simulates all steps so far. The current step fails if it is unknown or its result differs. */
   private void simulate() throws InputException {
     simulated = builder.build(name, warning -> inputWarnings.add(warning.toString()));
-    reports =
-        ScenarioSimulator.run(planner(), simulated);
+    reports = ScenarioSimulator.run(planner(), simulated);
     check(List.of());
   }
 

@@ -58,8 +58,8 @@ class RecipePoliciesTest {
             DynamicTest.dynamicTest(
                 scenario.name(),
                 () -> {
-TransitionPlanner planner = RecipePolicies.scheduler()::decideWithAgentCalls;
-List<StepReport> reports = ScenarioSimulator.run(planner, scenario);
+                  TransitionPlanner planner = RecipePolicies.scheduler()::decideWithAgentCalls;
+                  List<StepReport> reports = ScenarioSimulator.run(planner, scenario);
                   StrictAssertions.assertPasses(feature.toString(), scenario, reports, planner);
                 }));
       }

@@ -34,7 +34,11 @@ import java.util.stream.Stream;
  * @param decisions the decisions in the order in which they were made
  */
 public record ScenarioRun(
-    String name, Scenario scenario, List<RecordedDecision> decisions, List<StepReport> reports, Scheduler scheduler) {
+    String name,
+    Scenario scenario,
+    List<RecordedDecision> decisions,
+    List<StepReport> reports,
+    Scheduler scheduler) {
   static final Path FOLDER = Path.of("scenarios");
 
   /** A decision with its reasons, and the state and time for which it was made. */

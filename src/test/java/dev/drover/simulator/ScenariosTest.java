@@ -1,7 +1,7 @@
 package dev.drover.simulator;
 
-import dev.drover.controller.TransitionPlanner;
 import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
 import dev.drover.levels.TestLevel;
 import dev.drover.policy.ScenarioRun;

@@ -15,10 +15,16 @@ import java.util.List;
 public final class StrictAssertions {
   private StrictAssertions() {}
 
-  public static void assertPasses(String file, Scenario scenario, List<StepReport> steps, TransitionPlanner planner) {
+  public static void assertPasses(
+      String file, Scenario scenario, List<StepReport> steps, TransitionPlanner planner) {
     TestResult result =
         new TestResult(
-            file, scenario, steps, Duration.ZERO, ScenarioWarnings.find(scenario, steps, planner), true);
+            file,
+            scenario,
+            steps,
+            Duration.ZERO,
+            ScenarioWarnings.find(scenario, steps, planner),
+            true);
     assertTrue(
         result.holds(),
         () -> TestReport.failure(result) + ScenarioReport.of(scenario.name(), steps, false));

@@ -116,11 +116,11 @@ public final class RuleReview {
       return Optional.empty();
     }
     return Optional.of(
-          "%d of your rules never fired:%n%s%nhint: %s"
-              .formatted(
-                  unfired.size(),
-                  UnfiredRules.describe(unfired, recorded.rules, recorded.coverage).stripTrailing(),
-                  adviseOn(unfired.get(0))));
+        "%d of your rules never fired:%n%s%nhint: %s"
+            .formatted(
+                unfired.size(),
+                UnfiredRules.describe(unfired, recorded.rules, recorded.coverage).stripTrailing(),
+                adviseOn(unfired.get(0))));
   }
 
   private String adviseOn(RuleDescription rule) {

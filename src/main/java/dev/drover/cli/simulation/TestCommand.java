@@ -165,7 +165,8 @@ public final class TestCommand implements Callable<Integer> {
     }
     TestSuite.Options options = selectTests();
     TestFiles.checkExistence(options.paths());
-    new TestWatch(new TestSuite(options, output()), options.paths(), rules(), junitFile, out(), err())
+    new TestWatch(
+            new TestSuite(options, output()), options.paths(), rules(), junitFile, out(), err())
         .run();
   }
 

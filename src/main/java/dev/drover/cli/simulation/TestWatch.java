@@ -32,7 +32,13 @@ final class TestWatch {
   /** Null until the current rules were loaded. */
   private @Nullable Scheduler scheduler;
 
-  TestWatch(TestSuite suite, List<Path> paths, Path rules, @Nullable Path junitFile, PrintWriter out, PrintWriter err) {
+  TestWatch(
+      TestSuite suite,
+      List<Path> paths,
+      Path rules,
+      @Nullable Path junitFile,
+      PrintWriter out,
+      PrintWriter err) {
     this.suite = suite;
     this.junitFile = junitFile;
     this.rules = rules;

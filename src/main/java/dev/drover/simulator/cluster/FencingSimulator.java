@@ -97,7 +97,8 @@ final class FencingSimulator {
   }
 
   void start(StartedAction planned, FencingAssignment assignment) {
-    Outcome outcome = findOutcome(planned, assignment)
+    Outcome outcome =
+        findOutcome(planned, assignment)
             .lastingAtLeast(world.faults().durations().useForFencing(assignment.target()));
     StartedAction started = planned.withFencingDelay(outcome.waited);
     Instant switchTime = machines.clock().plus(outcome.duration).minus(SWITCH_DURATION);

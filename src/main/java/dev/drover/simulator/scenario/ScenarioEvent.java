@@ -20,6 +20,7 @@ public sealed interface ScenarioEvent
         ScenarioEvent.CheckReturns,
         ScenarioEvent.ExaminationReturns,
         ScenarioEvent.LeaderChanges,
+        ScenarioEvent.FencingTakes,
         ScenarioEvent.ClusterRechecks,
         ScenarioEvent.QuorumChanged,
         ScenarioEvent.NetworkSplits,

@@ -81,8 +81,8 @@ final class IdleEventWarnings {
       return earlier.stream()
           .noneMatch(each ->
               each instanceof AgentEvent fault
- && !(fault instanceof AgentEvent.OperationTakes)
- && overlap(fault, (AgentEvent) event, scenario));
+                  && !(fault instanceof AgentEvent.OperationTakes)
+                  && overlap(fault, (AgentEvent) event, scenario));
     } else if (scenario.beginsWithHistory()) {
       // A recorded status can contain the remaining faults.
       return false;

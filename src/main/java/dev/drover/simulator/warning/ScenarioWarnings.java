@@ -26,7 +26,8 @@ public final class ScenarioWarnings {
    * @param steps the reports of all steps
    * @param planner decides as in these steps, for variants of the scenario
    */
-  public static List<ScenarioWarning> find(Scenario scenario, List<StepReport> steps, TransitionPlanner planner) {
+  public static List<ScenarioWarning> find(
+      Scenario scenario, List<StepReport> steps, TransitionPlanner planner) {
     List<ScenarioWarning> warnings = new ArrayList<>(scenario.origin().warnings());
     if (scenario.allExpectations().findAny().isEmpty()) {
       warnings.add(
@@ -63,11 +64,13 @@ public final class ScenarioWarnings {
         .toList();
   }
 
-  private static Optional<ScenarioWarning> find(Expectation expectation, PassedExpectation passed, TransitionPlanner planner) {
+  private static Optional<ScenarioWarning> find(
+      Expectation expectation, PassedExpectation passed, TransitionPlanner planner) {
     if (expectation instanceof Expectation.ActionDone done) {
       return ActionWarnings.findPartial(done.action(), passed);
     } else if (expectation instanceof Expectation.ActionsInOrder order) {
-      return ActionWarnings.find(order, passed).or(() -> UnenforcedOrderWarnings.find(order, passed, planner));
+      return ActionWarnings.find(order, passed)
+          .or(() -> UnenforcedOrderWarnings.find(order, passed, planner));
     } else if (expectation instanceof Expectation.ActionDoneInTime timed) {
       return ActionWarnings.findPartial(timed.action(), passed)
           .or(() -> PeriodWarnings.find(timed, passed));

@@ -48,7 +48,7 @@ class JUnitOptionTest {
         """
         Feature: F
         Scenario: S
-        Gven the time is "2026-01-31T12:00:00Z"
+        all members are up
         Given the cluster in "cluster.yaml"
         Then "web" runs on "n1"
         """);

@@ -38,23 +38,28 @@ class MutateOptionTest {
 
   @Test
   void replacementMustDifferFromItsOriginal() throws IOException {
-    RuleDescription original = RuleCatalogue.of(BuiltInRules.read()).find(STANDBY_RULE).orElseThrow();
-    policy.write("policy.yaml", "replace: [{rule: \"%s\", reason: a test}]".formatted(STANDBY_RULE));
+    RuleDescription original =
+        RuleCatalogue.of(BuiltInRules.read()).find(STANDBY_RULE).orElseThrow();
+    policy.write(
+        "policy.yaml", "replace: [{rule: \"%s\", reason: a test}]".formatted(STANDBY_RULE));
     policy.write(
         original.stage() + "/standby.drl", "import dev.drover.model.fact.*;\n" + original.text());
     policy.writeScenario("reboot", REBOOT, "Then \"web\" runs on \"n2\"");
-    policy.writeScenario("standby", "When node \"n1\" goes into standby", "Then \"web\" runs on \"n2\"");
+    policy.writeScenario(
+        "standby", "When node \"n1\" goes into standby", "Then \"web\" runs on \"n2\"");
     assertThat(policy.test(1, "--mutate"))
         .contains("absence of 1 of 2 rules", "standby.drl:2: " + STANDBY_RULE);
   }
 
   @Test
   void disabledRuleNeedsAScenarioToo() throws IOException {
-    policy.write("policy.yaml", "disable: [{rule: \"%s\", reason: a test}]".formatted(STANDBY_RULE));
+    policy.write(
+        "policy.yaml", "disable: [{rule: \"%s\", reason: a test}]".formatted(STANDBY_RULE));
     policy.writeScenario("reboot", REBOOT, "Then \"web\" runs on \"n2\"");
     assertThat(policy.test(1, "--mutate")).contains("policy.yaml: disable: " + STANDBY_RULE);
 
-    policy.writeScenario("standby", "When node \"n1\" goes into standby", "Then \"web\" runs on \"n1\"");
+    policy.writeScenario(
+        "standby", "When node \"n1\" goes into standby", "Then \"web\" runs on \"n1\"");
     assertThat(policy.test(0, "--mutate")).contains("(2 tried)");
   }
 

@@ -1,7 +1,7 @@
 package dev.drover.simulator.reader;
 
-import dev.drover.controller.TransitionPlanner;
 import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
 import dev.drover.loading.ScenarioDecisions;
 import dev.drover.scheduler.Scheduler;
@@ -30,7 +30,12 @@ public record AnnotatedFeature(List<String> lines, List<TestResult> results) {
       List<StepReport> steps = ScenarioSimulator.run(planner, scenario);
       results.add(
           new TestResult(
-              name, scenario, steps, Duration.ZERO, ScenarioWarnings.find(scenario, steps, planner), false));
+              name,
+              scenario,
+              steps,
+              Duration.ZERO,
+              ScenarioWarnings.find(scenario, steps, planner),
+              false));
     }
     return new AnnotatedFeature(Files.readAllLines(file), results);
   }
