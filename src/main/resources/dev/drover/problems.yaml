@@ -500,9 +500,10 @@ The cluster:
   replaced-rule-changed:
     see: docs/writing-rules.md
     text: |-
-      An upgrade has changed a built-in rule that the policy replaces. Compare
-      your rule with `drover rules show NAME`, add the comment that `status` names
-      to your rule, and apply the policy again.
+      A built-in rule that the policy replaces has changed since it was copied.
+      `drover rules check DIR` shows the change; `drover policy export DIR` saves
+      the cluster's policy for that. Carry the change over if you need it, add the
+      comment that the warning names to your rule, and apply the policy again.
   rule-gap:
     see: docs/writing-rules.md
     text: |-

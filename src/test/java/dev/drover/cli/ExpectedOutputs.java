@@ -87,6 +87,7 @@ final class ExpectedOutputs {
       resource standards: ocf
       rules: rules in
       rules check: no problems
+      rules edit: Copied the rule
       rules facts: Active
       rules new: drover simulate --rules
       rules show: rule

@@ -22,6 +22,8 @@ final class PolicyFiles {
   /** Drover reads no file with this suffix. */
   private static final String ORIGINAL = ".orig";
 
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
+
   private PolicyFiles() {}
 
   /** Reads the files exactly as they are, with their line breaks. */
@@ -65,6 +67,13 @@ final class PolicyFiles {
           folder.resolve(text.getKey()), text.getValue().getBytes(StandardCharsets.UTF_8));
     }
     return copies;
+  }
+
+  /** Replaces the text of a file, which keeps its byte order mark. */
+  static void replaceText(Path file, String text) throws IOException {
+    String old = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    String start = old.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : "";
+    DurableFiles.replaceContent(file, (start + text).getBytes(StandardCharsets.UTF_8));
   }
 
   private static Path unusedName(Path file) {

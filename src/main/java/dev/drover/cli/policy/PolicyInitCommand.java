@@ -2,16 +2,12 @@ package dev.drover.cli.policy;
 
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UsageException;
-import dev.drover.format.ShellCommand;
-import dev.drover.model.status.GuardedResources;
 import dev.drover.rules.example.ExampleFiles;
-import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.StageNames;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -40,8 +36,9 @@ final class PolicyInitCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    String quoted = ShellCommand.quote(folder.toString());
-    Path manifest = folder.resolve(PolicyManifest.FILE_NAME);
+    RulesTarget target = new RulesTarget(folder);
+    String quoted = target.quoted();
+    Path manifest = target.manifest();
     RuleTemplate template =
         new RuleTemplate(
             folder,
@@ -53,22 +50,18 @@ final class PolicyInitCommand implements Callable<Integer> {
           "`" + manifest + "` already exists",
           "add a rule with `drover rules new --rules " + quoted + " STAGE/NAME`");
     }
-    if (StageNames.ALL.stream().map(folder::resolve).allMatch(Files::isDirectory)) {
+    if (target.isWholeCopy()) {
       throw rejection(
           "`" + folder + "` is a copy of the built-in rules",
           "convert it with `drover policy upgrade " + quoted + "`");
     }
-    Path existing = Files.isRegularFile(folder) ? folder : template.findExistingFile().orElse(null);
+    Path existing = template.findExistingFile().orElse(null);
     if (existing != null) {
       throw rejection("`" + existing + "` already exists", "choose another directory");
     }
-    template.write();
-    Files.writeString(
-        manifest,
-        PolicyManifest.write(List.of(), GuardedResources.ALL),
-        StandardOpenOption.CREATE_NEW);
     PrintWriter out = spec.commandLine().getOut();
-    out.println("Created " + manifest);
+    target.createPolicyIfMissing(out);
+    template.write();
     template.files().forEach(file -> out.println("Created " + file));
     out.println("Run its tests: drover test --rules " + quoted);
     return ExitCode.OK.number();

@@ -45,10 +45,11 @@ import picocli.CommandLine.Spec;
 /** Implements {@code drover rules}, which lists the rules by stage and file. */
 @Command(
     name = "rules",
-    description = "List, show, check or create rules; `policy` deploys them.",
+    description = "List, show, check, create or edit rules; `policy` deploys them.",
     subcommands = {
       RulesCommand.ShowCommand.class,
       RulesCommand.CheckCommand.class,
+      RulesEditCommand.class,
       RulesFactsCommand.class,
       RulesLspCommand.class,
       RulesNewCommand.class,
@@ -121,6 +122,11 @@ public final class RulesCommand implements Callable<Integer> {
     return folder;
   }
 
+  /** Returns the directory to which rules are added. */
+  RulesTarget target() {
+    return new RulesTarget(folder != null ? folder : Path.of(RulesTarget.DEFAULT_FOLDER));
+  }
+
   /** Returns the selected directory of rules, or the built-in one. */
   Path folder() {
     return folder != null ? folder : DefaultScheduler.installationFolder().resolve("rules");
@@ -170,8 +176,7 @@ public final class RulesCommand implements Callable<Integer> {
     public Integer call() {
       RuleFolder folder = RuleDirectory.read(parent.folder());
       RuleCatalogue catalogue = RuleCatalogue.of(folder);
-      List<RuleDescription> found =
-          catalogue.find(name).map(List::of).orElseGet(() -> containingName(catalogue));
+      List<RuleDescription> found = catalogue.search(name);
       if (found.isEmpty()) {
         rejectIfDisabled();
         List<String> names = catalogue.rules().stream().map(RuleDescription::name).toList();
@@ -210,13 +215,6 @@ public final class RulesCommand implements Callable<Integer> {
           }
         }
       }
-    }
-
-    private List<RuleDescription> containingName(RuleCatalogue catalogue) {
-      String part = name.toLowerCase(Locale.ROOT);
-      return catalogue.rules().stream()
-          .filter(rule -> rule.name().toLowerCase(Locale.ROOT).contains(part))
-          .toList();
     }
   }
 

@@ -1,19 +1,14 @@
 package dev.drover.cli.policy;
 
-import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UsageException;
-import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
 import dev.drover.rules.example.ExampleFiles;
-import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.StageNames;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -27,11 +22,12 @@ import picocli.CommandLine.Spec;
     name = "new",
     description = {
       "Create a rule file, an example that tests the rule alone, and a scenario that shows what it does. All run without changes.",
-      "They are created in the --rules directory (default: my-rules), such as one that `drover policy init` created. If it does not exist, it is created as a copy of the built-in rules."
+      "They are created in the policy that --rules names (default: "
+          + RulesTarget.DEFAULT_FOLDER
+          + "). The policy is created if it does not exist."
     },
     footer = "  drover rules new --rules my-rules 3-score/fast-disk")
 final class RulesNewCommand implements Callable<Integer> {
-  private static final Path DEFAULT_FOLDER = Path.of("my-rules");
   private static final String NAME = "[a-z][a-z0-9-]{0,49}";
 
   @Parameters(paramLabel = "STAGE/NAME", description = "The stage and the name of the new file.")
@@ -44,7 +40,7 @@ final class RulesNewCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
   @Override
-  public Integer call() throws IOException, InputException {
+  public Integer call() throws IOException {
     String[] parts = target.split("/", -1);
     if (parts.length != 2 || !parts[1].matches(NAME)) {
       throw new UsageException(
@@ -56,7 +52,8 @@ final class RulesNewCommand implements Callable<Integer> {
     if (!StageNames.ALL.contains(stage)) {
       throw UsageException.unknownWord(stage, "a stage", StageNames.ALL);
     }
-    Path folder = Objects.requireNonNullElse(rules.selectedFolder(), DEFAULT_FOLDER);
+    RulesTarget directory = rules.target();
+    Path folder = directory.folder();
     RuleTemplate template =
         new RuleTemplate(folder, stage, parts[1], List.of(".drl", ExampleFiles.SUFFIX, ".yaml"));
     Optional<Path> existing = template.findExistingFile();
@@ -65,12 +62,8 @@ final class RulesNewCommand implements Callable<Integer> {
           "`" + existing.get() + "` already exists\nhint: choose another name");
     }
     PrintWriter out = spec.commandLine().getOut();
-    if (NewDirectory.isUnused(folder)) {
-      NewDirectory.create(folder, BuiltInRules.read().textsByName(), Map.of());
-      out.println("Copied the built-in rules to " + folder);
-      Diagnostics.warning(
-          spec.commandLine().getErr(),
-          "a copy does not get the rules of later releases\nhint: `drover policy init` creates a policy, which does");
+    if (!directory.isWholeCopy()) {
+      directory.createPolicyIfMissing(out);
     }
     template.write();
     Path rule = template.file(".drl");
@@ -79,10 +72,10 @@ final class RulesNewCommand implements Callable<Integer> {
     out.printf("Created %s, %s and %s%n", rule, example, scenario);
     out.printf(
         "Test the rule: drover test --rules %s %s%n",
-        ShellCommand.quote(folder.toString()), ShellCommand.quote(example.toString()));
+        directory.quoted(), ShellCommand.quote(example.toString()));
     out.printf(
         "Run the scenario: drover simulate --rules %s %s%n",
-        ShellCommand.quote(folder.toString()), ShellCommand.quote(scenario.toString()));
+        directory.quoted(), ShellCommand.quote(scenario.toString()));
     return ExitCode.OK.number();
   }
 }

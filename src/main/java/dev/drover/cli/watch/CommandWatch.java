@@ -4,6 +4,7 @@ import dev.drover.cli.common.ColorWriter;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.RuleReview;
+import dev.drover.format.ChangeMarks;
 import dev.drover.loading.InputSources;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintWriter;

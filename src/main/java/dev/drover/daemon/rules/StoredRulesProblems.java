@@ -5,20 +5,20 @@ import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.rules.migration.MigratedRules;
 import dev.drover.rules.migration.MigratedRules.ConvertedCopy;
+import dev.drover.rules.migration.OutdatedCopy;
+import dev.drover.rules.migration.ReplacedRules;
 import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
-import dev.drover.rules.source.ReplacedRules;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.SafetyRules;
 import dev.drover.rules.source.StoredRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Finds where the rules that a cluster has stored do not fit the built-in rules of this release. It
@@ -68,9 +68,8 @@ public final class StoredRulesProblems {
             .filter(entry -> entry.change() == PolicyManifest.Change.DISABLE)
             .map(entry -> ofDisabledRule(entry, restore))
             .forEach(problems::add);
-    Set<String> upgraded =
-        copy == null ? RuleMigration.findUpgradedRules(policy) : Set.copyOf(copy.changedSince());
-    problems.addAll(ReplacedRules.findChanged(policy, builtIn, upgraded));
+    ReplacedRules.findOutdated(policy, builtIn, copy == null ? null : copy.origin())
+        .forEach(outdated -> problems.add(ofOutdatedCopy(outdated)));
     return List.copyOf(problems);
   }
 
@@ -81,6 +80,15 @@ public final class StoredRulesProblems {
         "The cluster's policy does not fit this release: "
             + problem.toString().replaceAll("\\s*\n\\s*", "; "),
         RemedyKind.APPLY_POLICY.of());
+  }
+
+  private static ClusterProblem ofOutdatedCopy(OutdatedCopy copy) {
+    String rule = copy.own().name();
+    return ClusterProblem.warning(
+        ProblemId.REPLACED_RULE_CHANGED,
+        ClusterProblem.CLUSTER,
+        "The policy replaces the built-in rule `%s`, which an upgrade has changed".formatted(rule),
+        RemedyKind.REVIEW_REPLACED_RULE.of(rule, copy.reviewMark()));
   }
 
   private static ClusterProblem ofDisabledRule(PolicyManifest.Entry entry, RemedyKind remedy) {

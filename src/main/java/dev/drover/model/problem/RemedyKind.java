@@ -133,7 +133,7 @@ public enum RemedyKind {
   RESTORE_SAFETY_RULE(
       "to use the built-in rule, remove its entry from `policy.yaml`", "drover policy apply DIR"),
   REVIEW_REPLACED_RULE(
-      "compare your rule with it, add the comment `%2$s` inside your rule, and apply the policy",
+      "review the change that `drover rules check` shows for your policy, add the comment `%2$s` inside your rule, and apply the policy",
       "drover rules show %1$s"),
   UPGRADE_POLICY("", "drover policy upgrade"),
 

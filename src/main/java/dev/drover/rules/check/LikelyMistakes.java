@@ -1,15 +1,15 @@
 package dev.drover.rules.check;
 
 import dev.drover.format.ShellCommand;
-import dev.drover.model.fact.ClusterProblem;
 import dev.drover.rules.RuleDirectory;
 import dev.drover.rules.compiler.SuspiciousRuleFinder;
+import dev.drover.rules.migration.OutdatedCopy;
+import dev.drover.rules.migration.ReplacedRules;
 import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
-import dev.drover.rules.source.ReplacedRules;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.SafetyRules;
 import dev.drover.rules.source.StoredRules;
@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -51,12 +50,14 @@ public record LikelyMistakes(List<RuleProblem> inRules, List<String> ofDirectory
   private static List<String> checkManifest(Policy policy, RuleFolder builtIn) {
     List<String> warnings =
         new ArrayList<>(new SafetyRules(builtIn).describeRisks(policy.manifest()));
-    Set<String> upgraded = RuleMigration.findUpgradedRules(policy);
-    for (ClusterProblem changed : ReplacedRules.findChanged(policy, builtIn, upgraded)) {
+    for (OutdatedCopy copy : ReplacedRules.findOutdated(policy, builtIn, null)) {
       warnings.add(
-          "%s: %s%nhint: %s"
+          "%s:%d: %shint: carry the change over if you need it; then put the comment `%s` inside your rule, in place of an earlier one"
               .formatted(
-                  policy.manifest().displayPath(), changed.cause(), changed.remedy().advice()));
+                  policy.ownRules().displayPath(copy.own().file()),
+                  copy.own().line(),
+                  copy.describeChange(),
+                  copy.reviewMark()));
     }
     return warnings;
   }

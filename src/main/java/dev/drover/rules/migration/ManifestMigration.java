@@ -1,6 +1,7 @@
 package dev.drover.rules.migration;
 
 import dev.drover.format.yaml.YamlNode.TextPosition;
+import dev.drover.rules.source.ManifestEditor;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.PolicyManifest.Change;
 import dev.drover.rules.source.PolicyManifest.Entry;

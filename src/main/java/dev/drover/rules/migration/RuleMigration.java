@@ -1,7 +1,6 @@
 package dev.drover.rules.migration;
 
 import dev.drover.rules.source.BuiltInRules;
-import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
@@ -13,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,25 +99,5 @@ public final class RuleMigration {
         ReleaseHistory.endingWith(RuleCatalogue.of(BuiltInRules.read()).rules());
     Release origin = history.findOrigin(copied);
     return origin.isCopiedBy(copied) && !history.since(history.previous()).contains(origin);
-  }
-
-  /** Returns the rules that a policy replaces, and that have changed since the last release. */
-  public static Set<String> findUpgradedRules(Policy policy) {
-    Set<String> replaced =
-        policy.manifest().entries().stream()
-            .filter(entry -> entry.change() == PolicyManifest.Change.REPLACE)
-            .map(PolicyManifest.Entry::rule)
-            .collect(Collectors.toSet());
-    if (replaced.isEmpty()) {
-      return Set.of();
-    }
-    List<RuleDescription> builtIn = RuleCatalogue.of(BuiltInRules.read()).rules();
-    Release previous = ReleaseHistory.endingWith(builtIn).previous();
-    return builtIn.stream()
-        .filter(rule -> replaced.contains(rule.name()))
-        .filter(rule -> previous.fingerprints().containsKey(rule.name()))
-        .filter(rule -> !previous.contains(rule))
-        .map(RuleDescription::name)
-        .collect(Collectors.toSet());
   }
 }

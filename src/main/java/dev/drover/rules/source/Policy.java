@@ -135,13 +135,19 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
             manifest.problemAt(
                 entry,
                 "a rule that the policy replaces by one of the same name",
-                "copy the rule that `drover rules show %s` prints to a file of the policy, or list the name under `disable`"
-                    .formatted(ShellCommand.quote(name))));
+                "copy the rule with `drover rules edit --rules %s %s`, or list the name under `disable`"
+                    .formatted(ShellCommand.quote(folderName()), ShellCommand.quote(name))));
       } else {
         names.forEach(rule -> changes.put(rule, entry.change()));
       }
     }
     return changes;
+  }
+
+  /** Stored rules have no directory. */
+  private String folderName() {
+    String folder = ownRules.path().toString();
+    return folder.isEmpty() ? "DIR" : folder;
   }
 
   /** Returns the built-in rules of an entry: one by its name, or all of a disabled check. */

@@ -73,6 +73,10 @@ public record PolicyManifest(
    * @param rule its name, or the id of a check
    */
   public record Entry(Change change, String rule, @Nullable String reason, TextPosition position) {
+    public boolean hasReason() {
+      return reason != null && !reason.isBlank();
+    }
+
     /** Describes the entry on one line, such as {@code disabled: NAME (REASON)}. */
     public String describe() {
       return change.participle
@@ -104,13 +108,18 @@ public record PolicyManifest(
     return KEY_OF_OTHER_FILES.matcher(text).find() && !OWN_KEY.matcher(text).find();
   }
 
+  /** Returns whether a text has more than comments and empty lines. */
+  static boolean hasContent(String text) {
+    return !text.lines().allMatch(LINE_WITHOUT_CONTENT.asMatchPredicate());
+  }
+
   /** Parses the text of a manifest. Its mistakes become part of the result. */
   public static PolicyManifest parse(String text, String displayPath) {
     ProblemCollector problems = new ProblemCollector(displayPath);
     List<Entry> entries = new ArrayList<>();
     GuardedResources guarded = null;
     try {
-      if (!text.lines().allMatch(LINE_WITHOUT_CONTENT.asMatchPredicate())) {
+      if (hasContent(text)) {
         List<String> keys = List.of(Change.DISABLE.key(), Change.REPLACE.key(), FAIL_CLOSED);
         YamlNode root = YamlTreeReader.parse(text, problems);
         MapReader manifest = MapReader.open(root, "the manifest of a policy", keys, problems);

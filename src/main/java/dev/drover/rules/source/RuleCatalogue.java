@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -114,6 +115,17 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
   /** Finds a rule by its name. */
   public Optional<RuleDescription> find(String name) {
     return rules.stream().filter(rule -> rule.name().equals(name)).findFirst();
+  }
+
+  /** Returns the rule with a name, or else all whose names contain that text in any case. */
+  public List<RuleDescription> search(String name) {
+    String part = name.toLowerCase(Locale.ROOT);
+    return find(name)
+        .map(List::of)
+        .orElseGet(() ->
+            rules.stream()
+                .filter(rule -> rule.name().toLowerCase(Locale.ROOT).contains(part))
+                .toList());
   }
 
   private static String readHeader(String text) {

@@ -11,6 +11,10 @@ import java.util.regex.Pattern;
  */
 public final class SafetyRules {
   private static final Pattern MARKER = Pattern.compile("rule \"[^\"\\n]*\" // safety\\n");
+  private static final String DISABLED =
+      "disabled, so a service may run twice\nhint: to use the built-in rule, remove this entry";
+  private static final String REPLACED =
+      "replaced without a reason\nhint: make sure that no service can run twice with your rule, and then write the entry as `rule: NAME` with `reason: TEXT` below it";
 
   private final List<RuleDescription> builtIn;
 
@@ -30,19 +34,17 @@ public final class SafetyRules {
     return manifest.entries().stream().filter(entry -> names.contains(entry.rule())).toList();
   }
 
-  /** Returns a warning for each safety rule that a manifest disables or replaces. */
+  /** Returns a warning for each safety rule that is disabled, or replaced without a reason. */
   public List<String> describeRisks(PolicyManifest manifest) {
     return findEntries(manifest).stream()
+        .filter(entry -> entry.change() == Change.DISABLE || !entry.hasReason())
         .map(entry ->
-            "%s:%d: the safety rule `%s` is %s%nhint: to use the built-in rule, remove this entry%s"
+            "%s:%d: the safety rule `%s` is %s"
                 .formatted(
                     manifest.displayPath(),
                     entry.position().line(),
                     entry.rule(),
-                    entry.change() == Change.DISABLE
-                        ? "disabled, so a service may run twice"
-                        : "replaced, so its corrections do not reach this policy",
-                    entry.change() == Change.DISABLE ? "" : " and your rule"))
+                    entry.change() == Change.DISABLE ? DISABLED : REPLACED))
         .toList();
   }
 }

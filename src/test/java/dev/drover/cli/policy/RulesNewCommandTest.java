@@ -1,9 +1,12 @@
 package dev.drover.cli.policy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.Drover;
+import dev.drover.rules.source.Policy;
+import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.StageNames;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -29,6 +32,8 @@ class RulesNewCommandTest {
     for (String stage : StageNames.ALL) {
       assertEquals(0, run("rules", "new", "--rules", folder.toString(), stage + "/in-" + stage));
     }
+    assertTrue(Policy.isAt(folder));
+    assertEquals(StageNames.ALL.size(), RuleFolder.readFiles(folder).files().size());
     assertEquals(0, run("rules", "check", folder.toString()), err::toString);
     assertTrue(out.toString().endsWith(", no problems\n"), err + "" + out);
     assertEquals(
@@ -40,6 +45,23 @@ class RulesNewCommandTest {
         0, run("test", "--strict", "--rules", folder.toString(), folder.toString()), out::toString);
     assertTrue(
         out.toString().contains("7 scenarios passed, 7 rule examples passed"), out::toString);
+  }
+
+  @Test
+  void directoryWithOtherFilesBecomesAPolicy() throws Exception {
+    Files.writeString(temp.resolve("README.md"), "ours");
+    assertEquals(0, run("rules", "new", "--rules", temp.toString(), "3-score/a"));
+    assertTrue(Policy.isAt(temp));
+  }
+
+  @Test
+  void wholeCopyGetsNoManifest() throws Exception {
+    for (String stage : StageNames.ALL) {
+      Files.createDirectory(temp.resolve(stage));
+    }
+    assertEquals(0, run("rules", "new", "--rules", temp.toString(), "3-score/a"));
+    assertEquals(64, run("rules", "edit", "--rules", temp.toString(), "A limit lifts a policy's"));
+    assertFalse(Policy.isAt(temp));
   }
 
   @Test

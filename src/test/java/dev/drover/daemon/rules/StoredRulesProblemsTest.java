@@ -6,12 +6,9 @@ import dev.drover.format.ShellCommand;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.rules.migration.FirstReleaseCopy;
 import dev.drover.rules.source.BuiltInRules;
-import dev.drover.rules.source.Policy;
-import dev.drover.rules.source.ReplacedRules;
 import dev.drover.rules.source.StoredRules;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The status warns of stored rules that do not fit this release. */
@@ -64,14 +61,6 @@ class StoredRulesProblemsTest {
         problems.find(replacing(LEFT_RUNNING, "// reviewed against 0123456789"));
     assertThat(found).extracting(ClusterProblem::id).containsExactly("replaced-rule-changed");
     assertThat(problems.find(replacing(LEFT_RUNNING, found.get(0).remedy().detail()))).isEmpty();
-  }
-
-  @Test
-  void replacementWithoutReviewIsComparedWithPreviousRelease() {
-    String name = "Operators are warned of a node that has the name of a resource";
-    Policy policy = new StoredRules(replacing(name, "")).policy().orElseThrow();
-    assertThat(problems.find(replacing(name, ""))).isEmpty();
-    assertThat(ReplacedRules.findChanged(policy, BuiltInRules.read(), Set.of(name))).hasSize(1);
   }
 
   private static Map<String, String> replacing(String rule, String comment) {

@@ -4,7 +4,10 @@ import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFingerprint;
 import dev.drover.rules.source.RuleFolder;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Prints {@code released-rules.tsv}; {@code src/test/releases/fingerprint-rules} runs it. */
+/** Writes the tables of released rules; {@code src/test/releases/fingerprint-rules} runs it. */
 public final class ReleaseTableWriter {
   /** For each released rule that is no longer built in, the rule that took over its work. */
   private static final Map<String, String> SUCCESSORS =
@@ -30,12 +33,15 @@ public final class ReleaseTableWriter {
   private ReleaseTableWriter() {}
 
   /**
-   * Prints the table.
+   * Writes {@code released-rules.tsv} and {@code released-clauses.tsv}.
    *
-   * @param folders the rules of each release, oldest first, in directories named after the version
+   * @param arguments the directory for the tables, and then the rules of each release, oldest
+   *     first, in directories named after the version
    */
-  public static void main(String[] folders) {
-    List<Path> releases = Stream.of(folders).map(Path::of).toList();
+  public static void main(String[] arguments) throws IOException {
+    Path target = Path.of(arguments[0]);
+    List<Path> releases = Stream.of(arguments).skip(1).map(Path::of).toList();
+    Map<String, String> clauses = new TreeMap<>();
     Map<String, Map<Path, Set<String>>> rows = new TreeMap<>();
     for (Path release : releases) {
       RuleFolder rules = RuleFolder.readFiles(release);
@@ -49,17 +55,27 @@ public final class ReleaseTableWriter {
               .add(RuleFingerprint.of(rule));
         }
       }
+      for (RuleDescription rule : RuleCatalogue.of(renamed).rules()) {
+        clauses.put(RuleFingerprint.of(rule), String.join(" ", RuleVersion.clausesOf(rule)));
+      }
     }
-    printRow("rule", "successor", releases.stream().map(path -> path.getFileName().toString()));
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        row("rule", "successor", releases.stream().map(path -> path.getFileName().toString())));
     rows.forEach((name, fingerprints) ->
-        printRow(
-            name,
-            SUCCESSORS.getOrDefault(name, ""),
-            releases.stream()
-                .map(each -> String.join(",", fingerprints.getOrDefault(each, Set.of())))));
+        lines.add(
+            row(
+                name,
+                SUCCESSORS.getOrDefault(name, ""),
+                releases.stream()
+                    .map(each -> String.join(",", fingerprints.getOrDefault(each, Set.of()))))));
+    Files.write(target.resolve("released-rules.tsv"), lines);
+    Files.write(
+        target.resolve("released-clauses.tsv"),
+        clauses.entrySet().stream().map(each -> each.getKey() + "\t" + each.getValue()).toList());
   }
 
-  private static void printRow(String name, String successor, Stream<String> releases) {
-    System.out.println(name + "\t" + successor + "\t" + releases.collect(Collectors.joining("\t")));
+  private static String row(String name, String successor, Stream<String> releases) {
+    return name + "\t" + successor + "\t" + releases.collect(Collectors.joining("\t"));
   }
 }

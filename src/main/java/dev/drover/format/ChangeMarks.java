@@ -1,4 +1,4 @@
-package dev.drover.cli.watch;
+package dev.drover.format;
 
 import java.util.List;
 
@@ -6,7 +6,7 @@ import java.util.List;
  * Marks how a text differs from an earlier one: {@code +} for a new line, and {@code -} for one
  * that is gone. The widths of columns make no difference.
  */
-final class ChangeMarks {
+public final class ChangeMarks {
   /**
    * Limits the table of the comparison. Beyond it, all lines between two differences are marked.
    */
@@ -26,7 +26,7 @@ final class ChangeMarks {
   }
 
   /** Returns all lines of the present text, and those that it has lost, each behind its mark. */
-  static String of(String earlier, String present) {
+  public static String of(String earlier, String present) {
     return new ChangeMarks(earlier, present).mark();
   }
 

@@ -1,4 +1,4 @@
-package dev.drover.cli.watch;
+package dev.drover.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.drover.rules.migration;
+package dev.drover.rules.source;
 
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ProblemCollector;
@@ -7,7 +7,6 @@ import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNode.Mapping;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.format.yaml.YamlTreeReader;
-import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.PolicyManifest.Change;
 import dev.drover.rules.source.PolicyManifest.Entry;
 import java.util.ArrayList;
@@ -15,27 +14,65 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Replaces entries in the text of a manifest, and keeps its comments and layout. */
-final class ManifestEditor {
+/** Changes entries in the text of a manifest, and keeps its comments and layout. */
+public final class ManifestEditor {
   private static final String RULE = "rule";
+  private static final String REASON = "reason";
   private static final Pattern COMMENT = Pattern.compile("(?:^|\\s)(#.*)");
 
   private ManifestEditor() {}
 
   /** Returns the text of a manifest with other entries in place of some. */
-  static String replace(PolicyManifest manifest, Map<Entry, List<Entry>> replacements) {
+  public static String replace(PolicyManifest manifest, Map<Entry, List<Entry>> replacements) {
+    return edit(manifest, root -> replace(root, replacements));
+  }
+
+  /**
+   * Returns the text of a valid manifest that lists a rule under {@code replace}.
+   *
+   * @param reason null to keep the reason of an existing entry
+   */
+  public static String addReplacement(
+      PolicyManifest manifest, String rule, @Nullable String reason) {
+    String text = manifest.text();
+    if (PolicyManifest.hasContent(text)) {
+      return edit(manifest, root -> addReplacement(root, rule, reason));
+    }
+    String lineBreak = lineBreakOf(text);
+    String separator = text.isEmpty() || text.endsWith("\n") ? "" : lineBreak;
+    String withKey = text + separator + Change.REPLACE.key() + ":" + lineBreak;
+    return addReplacement(PolicyManifest.parse(withKey, manifest.displayPath()), rule, reason);
+  }
+
+  private static YamlNode addReplacement(Mapping root, String rule, @Nullable String reason) {
+    List<YamlNode> items = new ArrayList<>(itemsOf(root, Change.REPLACE));
+    int index = items.stream().map(ManifestEditor::ruleOf).toList().indexOf(rule);
+    if (index < 0) {
+      index = items.size();
+      items.add(YamlNodes.text(rule));
+    }
+    if (reason != null) {
+      Mapping entry = YamlNodes.with(YamlNodes.asMap(items.get(index)), RULE, YamlNodes.text(rule));
+      items.set(index, YamlNodes.with(entry, REASON, YamlNodes.text(reason)));
+    }
+    return YamlNodes.with(root, Change.REPLACE.key(), YamlNodes.list(items));
+  }
+
+  private static String edit(PolicyManifest manifest, Function<Mapping, YamlNode> change) {
     String text = manifest.text();
     try {
       String edited =
           YamlEditor.edit(
-              text, manifest.displayPath(), root -> replace(YamlNodes.asMap(root), replacements));
+              text, manifest.displayPath(), root -> change.apply(YamlNodes.asMap(root)));
       return withLostComments(edited, text);
     } catch (InputException unusualYaml) {
       // The manifest has been parsed, so the same tree on one line has the same meaning.
-      return writeAnew(manifest, replacements);
+      return writeAnew(manifest, change);
     }
   }
 
@@ -74,14 +111,16 @@ final class ManifestEditor {
 
   private static Optional<List<Entry>> findReplacement(
       Change change, YamlNode item, Map<Entry, List<Entry>> replacements) {
-    YamlNode rule = item instanceof Mapping map ? YamlNodes.get(map, RULE) : item;
     return replacements.entrySet().stream()
         .filter(each -> each.getKey().change() == change)
-        .filter(each ->
-            rule instanceof YamlNode.Scalar name
-                && each.getKey().rule().equals(name.value().strip()))
+        .filter(each -> each.getKey().rule().equals(ruleOf(item)))
         .map(Map.Entry::getValue)
         .findFirst();
+  }
+
+  private static String ruleOf(YamlNode item) {
+    YamlNode rule = item instanceof Mapping map ? YamlNodes.get(map, RULE) : item;
+    return rule instanceof YamlNode.Scalar name ? name.value().strip() : "";
   }
 
   private static YamlNode withRule(YamlNode item, String rule) {
@@ -92,7 +131,7 @@ final class ManifestEditor {
 
   /** Appends the comments that were removed together with their entries. */
   private static String withLostComments(String edited, String original) {
-    String lineBreak = original.contains("\r\n") ? "\r\n" : "\n";
+    String lineBreak = lineBreakOf(original);
     String lost =
         original
             .lines()
@@ -104,11 +143,15 @@ final class ManifestEditor {
     return lost.isEmpty() ? edited : edited.stripTrailing() + lineBreak + lost;
   }
 
-  private static String writeAnew(PolicyManifest manifest, Map<Entry, List<Entry>> replacements) {
+  private static String lineBreakOf(String text) {
+    return text.contains("\r\n") ? "\r\n" : "\n";
+  }
+
+  private static String writeAnew(PolicyManifest manifest, Function<Mapping, YamlNode> change) {
     try {
       YamlNode root =
           YamlTreeReader.parse(manifest.text(), new ProblemCollector(manifest.displayPath()));
-      String line = YamlNodes.toLine(replace(YamlNodes.asMap(root), replacements));
+      String line = YamlNodes.toLine(change.apply(YamlNodes.asMap(root)));
       return withLostComments(line + "\n", manifest.text());
     } catch (InputException impossible) {
       throw new IllegalStateException("a manifest with entries is not YAML", impossible);
