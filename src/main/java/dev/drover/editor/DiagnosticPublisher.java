@@ -46,6 +46,9 @@ final class DiagnosticPublisher implements AutoCloseable {
   private void check() {
     List<Document> checked = documents.all();
     Map<String, List<Diagnostic>> byUri = DiagnosticCollector.collect(checked, documents::uriOf);
+    if (thread.isShutdown()) {
+      return; // the editor has ended the session
+    }
     if (!Set.copyOf(checked).equals(Set.copyOf(documents.all()))) {
       return; // the positions are outdated, and the change has scheduled another check
     }

@@ -5,9 +5,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.eclipse.lsp4j.CompletionOptions;
 import org.eclipse.lsp4j.DidChangeConfigurationParams;
 import org.eclipse.lsp4j.DidChangeWatchedFilesParams;
@@ -15,11 +12,10 @@ import org.eclipse.lsp4j.InitializeParams;
 import org.eclipse.lsp4j.InitializeResult;
 import org.eclipse.lsp4j.ServerCapabilities;
 import org.eclipse.lsp4j.ServerInfo;
-import org.eclipse.lsp4j.SetTraceParams;
 import org.eclipse.lsp4j.TextDocumentSyncKind;
 import org.eclipse.lsp4j.TextDocumentSyncOptions;
-import org.eclipse.lsp4j.jsonrpc.Launcher;
-import org.eclipse.lsp4j.launch.LSPLauncher;
+import org.eclipse.lsp4j.jsonrpc.JsonRpcException;
+import org.eclipse.lsp4j.jsonrpc.services.ServiceEndpoints;
 import org.eclipse.lsp4j.services.LanguageClient;
 import org.eclipse.lsp4j.services.LanguageServer;
 import org.eclipse.lsp4j.services.TextDocumentService;
@@ -34,7 +30,6 @@ public final class RuleLanguageServer implements LanguageServer {
   private final RuleDocumentService documentService =
       new RuleDocumentService(documents, diagnostics);
   private final CompletableFuture<Void> end = new CompletableFuture<>();
-  private volatile boolean isShutDown;
 
   private RuleLanguageServer() {}
 
@@ -45,19 +40,22 @@ public final class RuleLanguageServer implements LanguageServer {
    */
   public static boolean serve(InputStream input, OutputStream output) {
     RuleLanguageServer server = new RuleLanguageServer();
-    ExecutorService reader = Executors.newSingleThreadExecutor(DaemonThreads.named("editor"));
+    Lifecycle lifecycle = new Lifecycle(ServiceEndpoints.toEndpoint(server));
+    EditorConnection connection = new EditorConnection(lifecycle, output);
+    server.client.complete(connection.client());
+    DaemonThreads.start("editor", () -> server.listen(connection, input));
+    server.end.join();
+    server.diagnostics.close();
+    return lifecycle.isShutDown();
+  }
+
+  private void listen(EditorConnection connection, InputStream input) {
     try {
-      Launcher<LanguageClient> launcher =
-          LSPLauncher.createServerLauncher(server, input, output, reader, messages -> messages);
-      server.client.complete(launcher.getRemoteProxy());
-      Future<Void> unused = launcher.startListening();
-      // This task waits behind the one that reads the input.
-      reader.execute(server::exit);
-      server.end.join();
-      return server.isShutDown;
+      connection.listen(input);
+    } catch (JsonRpcException lostEditor) {
+      // the exit code tells whether the editor has ended the session properly
     } finally {
-      reader.shutdown();
-      server.diagnostics.close();
+      exit();
     }
   }
 
@@ -78,7 +76,6 @@ public final class RuleLanguageServer implements LanguageServer {
 
   @Override
   public CompletableFuture<Object> shutdown() {
-    isShutDown = true;
     diagnostics.close();
     return CompletableFuture.completedFuture(null);
   }
@@ -96,11 +93,6 @@ public final class RuleLanguageServer implements LanguageServer {
   @Override
   public WorkspaceService getWorkspaceService() {
     return new Workspace();
-  }
-
-  @Override
-  public void setTrace(SetTraceParams parameters) {
-    // the server has no trace
   }
 
   /** Receives what happens outside of the open files. */
