@@ -8,6 +8,7 @@ import dev.drover.rules.source.FactCatalogue.FactDescription;
 import dev.drover.rules.source.FactCatalogue.ValueList;
 import dev.drover.rules.source.FactContract;
 import dev.drover.rules.source.FactExample;
+import dev.drover.rules.source.FactSearch;
 import dev.drover.rules.source.FactUse;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -30,12 +30,16 @@ import picocli.CommandLine.Spec;
     name = "facts",
     description = {
       "List the facts that rules can use, by the stage from which they are known.",
-      "With a name, show the meaning of that fact, its fields and methods, and the rules that conclude or read it."
+      "With a name, show the meaning of that fact, its fields and methods, and the rules that conclude or read it.",
+      "With any other word, list the facts that have it in their name or description, those that most policies need first."
     },
-    footer = "  drover rules facts Active")
+    footer = {"  drover rules facts Active", "  drover rules facts promoted"})
 public final class RulesFactsCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "NAME", arity = "0..1", description = "The name of the fact.")
-  private @Nullable String name;
+  @Parameters(
+      paramLabel = "WORD",
+      arity = "0..*",
+      description = "The name of a fact, or words to search for.")
+  private List<String> words = List.of();
 
   @Option(names = "--markdown", description = "Print all facts as a Markdown page.")
   private boolean markdown;
@@ -53,20 +57,35 @@ public final class RulesFactsCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     if (markdown) {
       out.print(FactsPage.of(facts));
-    } else if (name == null) {
+    } else if (words.isEmpty()) {
       list(facts, out);
     } else {
-      FactDescription fact = find(facts, name);
-      explain(fact, facts.valuesOf(fact), FactUse.of(fact, catalogue), out);
+      String text = String.join(" ", words);
+      facts
+          .find(text)
+          .ifPresentOrElse(
+              fact -> explain(fact, facts.valuesOf(fact), FactUse.of(fact, catalogue), out),
+              () -> search(facts, text, out));
     }
     return ExitCode.OK.number();
   }
 
-  private FactDescription find(FactCatalogue facts, String wanted) {
-    List<String> names = facts.facts().stream().map(FactDescription::name).toList();
-    return facts
-        .find(wanted)
-        .orElseThrow(() -> UsageException.unknownWord(wanted, "the name of a fact", names));
+  private static void search(FactCatalogue facts, String text, PrintWriter out) {
+    FactSearch found = FactSearch.of(facts, text);
+    if (found.isEmpty()) {
+      List<String> names = facts.facts().stream().map(FactDescription::name).toList();
+      throw UsageException.unknownWord(
+          text, "the name of a fact, or a word of its description", names);
+    }
+    printGroup("Featured facts", found.featured(), out);
+    printGroup("Other facts", found.others(), out);
+  }
+
+  private static void printGroup(String heading, List<FactDescription> facts, PrintWriter out) {
+    if (!facts.isEmpty()) {
+      out.println(heading);
+      facts.forEach(fact -> out.printf("  %-28s %s%n", fact.name(), fact.meaning()));
+    }
   }
 
   private static void list(FactCatalogue facts, PrintWriter out) {
@@ -75,10 +94,7 @@ public final class RulesFactsCommand implements Callable<Integer> {
             .collect(
                 Collectors.groupingBy(
                     fact -> fact.contract().knownFrom(), TreeMap::new, Collectors.toList()));
-    byStage.forEach((stage, known) -> {
-      out.println(stage);
-      known.forEach(fact -> out.printf("  %-28s %s%n", fact.name(), fact.meaning()));
-    });
+    byStage.forEach((stage, known) -> printGroup(stage, known, out));
   }
 
   private static void explain(

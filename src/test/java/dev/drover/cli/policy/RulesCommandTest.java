@@ -1,5 +1,6 @@
 package dev.drover.cli.policy;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -204,6 +205,25 @@ class RulesCommandTest {
     assertEquals(
         "[values of OrderPair.Kind:, values of OrderPair.Symmetry:]",
         out.toString().lines().filter(line -> line.startsWith("values of")).toList().toString());
+  }
+
+  @Test
+  void searchesFactsAndListsTheFeaturedOnesFirst() {
+    assertEquals(0, run("rules", "facts", "PROMOTED"));
+    assertThat(out.toString())
+        .startsWith("Featured facts\n")
+        .containsSubsequence("  Active ", "Other facts\n  RightfullyPromoted ", "  PromoteAgain ")
+        .doesNotContain("  Online ");
+  }
+
+  @Test
+  void searchNeedsAllItsWords() {
+    assertEquals(0, run("rules", "facts", "fencing", "last"));
+    assertThat(out.toString())
+        .startsWith("Featured facts\n  LastFencing ")
+        .doesNotContain("  Ban ");
+    assertEquals(64, run("rules", "facts", "Standbuy"));
+    assertThat(err.toString()).contains("did you mean `Standby`?");
   }
 
   private int run(String... args) {
