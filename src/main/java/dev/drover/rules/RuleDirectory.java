@@ -1,6 +1,7 @@
 package dev.drover.rules;
 
 import dev.drover.format.ShellCommand;
+import dev.drover.rules.compiler.NestingLimit;
 import dev.drover.rules.migration.RuleEdit;
 import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.BuiltInRules;
@@ -77,9 +78,10 @@ public final class RuleDirectory {
   /**
    * Returns the files of a directory as a cluster is to store them.
    *
-   * @throws InvalidRulesException if they have a former name
+   * @throws InvalidRulesException if they have a former name, or are nested too deeply
    */
   public static StoredRules accept(Path folder, StoredRules files) {
+    NestingLimit.check(new RuleFolder(folder, List.of()).withTexts(files.ruleFiles().textsByName()));
     rejectFormerNames(folder, files);
     return RuleMigration.stamp(files);
   }

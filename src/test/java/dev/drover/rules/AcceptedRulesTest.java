@@ -45,6 +45,22 @@ class AcceptedRulesTest {
   }
 
   @Test
+  void deepNestingStillLoads() {
+    String when = "(".repeat(8) + "Seen(online == true) and Seen()" + ")".repeat(8);
+    Path folder =
+        RuleFolderWriter.writeFolder(temp, "1-a/a.drl", RuleFolderWriter.ruleText("deep", when, ""));
+    List<RuleProblem> warnings = new ArrayList<>();
+
+    RuleEngine accepted = RuleEngine.loadAccepted(folder, null, warnings::add);
+
+    assertEquals("more than 8 levels of nesting", warnings.get(0).found().toString());
+    try (RuleSession session = accepted.openSession()) {
+      session.insertAll(List.of(new Seen("n1", true)));
+      assertEquals(1, session.fireStage("1-a"));
+    }
+  }
+
+  @Test
   void unknownTaskAndSkippedFileKeepTheirMeaning() {
     String rule =
         RuleFolderWriter.ruleText(

@@ -39,6 +39,11 @@ final class ProblemLocator {
         suggestion);
   }
 
+  /** Returns the offset of a line, which counts from 1. */
+  int startOfLine(int line) {
+    return source.offset(line);
+  }
+
   /** Finds a text at or behind an offset; returns that offset if there is none. */
   int findText(String text, int from) {
     int found = file.text().indexOf(text, from);

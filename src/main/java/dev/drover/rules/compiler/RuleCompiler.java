@@ -181,6 +181,9 @@ public final class RuleCompiler {
    */
   private static List<DescrResource> parseAndCheck(
       RuleParts parts, RuleFolder selected, FactVocabulary vocabulary, Strictness strictness) {
+    if (strictness == Strictness.NEW_RULES) {
+      NestingLimit.check(selected);
+    }
     List<RuleProblem> forbidden = new ArrayList<>(RuleLint.check(selected));
     List<RuleProblem> invalid = new ArrayList<>();
     List<DescrResource> files = parse(selected, invalid);
@@ -255,9 +258,13 @@ public final class RuleCompiler {
           parsed.getRules().forEach(rule -> OopathCheck.check(rule, facts, locator, problems));
           parsed.getRules().forEach(rule -> ComparisonCheck.check(rule, facts, locator, problems));
           parsed.getRules().forEach(rule -> AccumulateCheck.check(rule, locator, problems));
+          parsed.getRules().forEach(rule -> AlternativesCheck.check(rule, locator, problems));
           parsed.getRules().forEach(rule -> TimeZoneCheck.check(rule, facts, locator, problems));
           parsed.getRules().forEach(rule -> TaskCheck.check(rule, facts, locator, problems));
           parsed.getRules().forEach(rule -> PatternCheck.check(rule, facts, locator, problems));
+          parsed
+              .getRules()
+              .forEach(rule -> VariableScopeCheck.check(rule, facts, locator, problems));
         });
     return problems;
   }
