@@ -11,8 +11,12 @@ import static dev.drover.rules.source.StageNames.VERIFY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.levels.TestLevel;
+import dev.drover.model.ResourceKind;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.TestRuleEngines;
+import dev.drover.rules.compiler.FactVocabulary;
 import dev.drover.rules.compiler.SuspiciousRuleFinder;
 import dev.drover.rules.source.FactCatalogue;
 import dev.drover.rules.source.FactCatalogue.FactDescription;
@@ -49,6 +53,8 @@ class FactContractTest {
   private static final Path SCHEDULER = Path.of("src/main/java/dev/drover/scheduler");
   private static final Pattern READ = Pattern.compile("\\b([A-Z]\\w+)\\.class\\b");
   private static final Pattern CREATED = Pattern.compile("\\bnew ([A-Z]\\w+)\\(");
+  private static final Pattern FACT_WITH_FIELDS = Pattern.compile("^(\\w+)\\[([^\\[]*)");
+  private static final Pattern FIELD = Pattern.compile("(\\w+)=([^,\\]]*)");
   private static final List<FactDescription> FACTS = FactCatalogue.load().facts();
   private static final Map<String, FactContract> CONTRACTS =
       FACTS.stream().collect(Collectors.toMap(FactDescription::name, FactDescription::contract));
@@ -149,6 +155,47 @@ class FactContractTest {
             assertThat(CONTRACTS.get(fact).insertedFor())
                 .as("`from` in `@InputFact` of %s", fact)
                 .isGreaterThanOrEqualTo(stage));
+  }
+
+  /** Otherwise {@code rules check} would warn of a condition that can match. */
+  @Test
+  void instanceIdsNeverHoldTheNameOfAClonedResource() {
+    FactVocabulary vocabulary = FactVocabulary.ofModel();
+    Set<String> wrong = new TreeSet<>();
+    for (String fact : findFieldsWithClonedNames()) {
+      String type = fact.substring(0, fact.indexOf('.'));
+      vocabulary.find(type).stream()
+          .flatMap(each -> Stream.of(each.getMethods()))
+          .filter(method -> method.isAnnotationPresent(InstanceId.class))
+          .filter(method -> fact.equals(type + "." + method.getName()))
+          .forEach(method -> wrong.add(fact));
+    }
+    assertThat(wrong).isEmpty();
+  }
+
+  /** Returns the fields, such as {@code Placed.baseName}, that have held such a name. */
+  private static Set<String> findFieldsWithClonedNames() {
+    Set<String> fields = new TreeSet<>();
+    for (ScenarioRun run : ScenarioRun.all()) {
+      ScenarioRun.RecordedDecision last = run.decisions().get(run.decisions().size() - 1);
+      Set<String> cloned =
+          last.state().configuration().resources().stream()
+              .filter(resource -> resource.kind() == ResourceKind.CLONE)
+              .flatMap(clone -> clone.members().get(0).selfAndDescendants())
+              .map(ResourceConfig::id)
+              .collect(Collectors.toSet());
+      last.decision().derivations().stream()
+          .flatMap(each -> Stream.concat(Stream.of(each.fact()), each.sourceFacts().stream()))
+          .flatMap(fact -> FACT_WITH_FIELDS.matcher(fact).results())
+          .forEach(fact ->
+              FIELD
+                  .matcher(fact.group(2))
+                  .results()
+                  .filter(field -> cloned.contains(field.group(2)))
+                  .forEach(field -> fields.add(fact.group(1) + "." + field.group(1))));
+    }
+    assertThat(fields).contains("Resource.baseName");
+    return fields;
   }
 
   @Test

@@ -23,9 +23,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
@@ -74,9 +77,7 @@ public final class RuleWarnings {
 
   /** Warns of each name in the rules that none of the clusters has, and returns their number. */
   public static int printUnknownNames(Path folder, List<ClusterState> clusters, PrintWriter err) {
-    ClusterNames names =
-        new ClusterNames(new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
-    clusters.stream().distinct().forEach(cluster -> addNames(cluster, names));
+    ClusterNames names = findNames(clusters);
     List<RuleProblem> problems =
         new ArrayList<>(new RuleLiterals(RuleFolder.readFiles(folder)).findUnknown(names));
     Path manifest = folder.resolve(PolicyManifest.FILE_NAME);
@@ -127,15 +128,42 @@ public final class RuleWarnings {
   }
 
   /** Includes the resources and nodes that bundles and guests imply. */
-  private static void addNames(ClusterState cluster, ClusterNames names) {
-    DecisionInput input =
-        new DecisionInput(cluster, Instant.now(), DefaultScheduler.optionDefaults());
-    input
-        .allDefinitions()
-        .filter(each -> each.kind() == ResourceKind.PRIMITIVE)
-        .forEach(each -> names.primitives().add(each.id()));
-    input.allDefinitions().forEach(each -> names.resources().add(each.id()));
-    input.nodes().entries().forEach(node -> names.nodeIds().add(node.id()));
-    input.nodes().entries().forEach(node -> names.nodeNames().add(node.name()));
+  private static ClusterNames findNames(List<ClusterState> clusters) {
+    ClusterNames names =
+        new ClusterNames(
+            new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), new TreeMap<>());
+    Set<String> uncloned = new HashSet<>();
+    for (ClusterState cluster : clusters.stream().distinct().toList()) {
+      DecisionInput input =
+          new DecisionInput(cluster, Instant.now(), DefaultScheduler.optionDefaults());
+      Map<String, String> clones = findClonesByMember(input);
+      names.clonesByMember().putAll(clones);
+      for (ResourceConfig resource : input.allDefinitions().toList()) {
+        names.resources().add(resource.id());
+        if (resource.kind() == ResourceKind.PRIMITIVE) {
+          names.primitives().add(resource.id());
+        }
+        if (!clones.containsKey(resource.id())) {
+          uncloned.add(resource.id());
+        }
+      }
+      input.nodes().entries().forEach(node -> names.nodeIds().add(node.id()));
+      input.nodes().entries().forEach(node -> names.nodeNames().add(node.name()));
+    }
+    names.clonesByMember().keySet().removeAll(uncloned);
+    return names;
+  }
+
+  /** The resource in a bundle is inside of an implied clone. */
+  private static Map<String, String> findClonesByMember(DecisionInput input) {
+    Map<String, String> clones = new HashMap<>();
+    for (ResourceConfig resource : input.allDefinitions().toList()) {
+      if (resource.kind() == ResourceKind.CLONE) {
+        resource.members().stream()
+            .flatMap(ResourceConfig::selfAndDescendants)
+            .forEach(member -> clones.put(member.id(), resource.id()));
+      }
+    }
+    return clones;
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param baseName the resource's name without instance number
  */
 @InternalFact(from = Stage.ASSESS)
-public record AcceptedAsFound(String resource, String baseName) {}
+public record AcceptedAsFound(@InstanceId String resource, String baseName) {}

@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.Role;
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -15,7 +16,7 @@ import dev.drover.model.contract.Stage;
  *     history was read first has the lowest
  */
 @ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
-public record Active(String resource, String node, Role role, int foundOrder) {
+public record Active(@InstanceId String resource, String node, Role role, int foundOrder) {
   /**
    * Creates the fact for the target of a live migration that only the source's history shows. Pass
    * the position of that history.

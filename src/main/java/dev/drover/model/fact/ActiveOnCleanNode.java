@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param foundOrder as in {@link Active}
  */
 @InternalFact(from = Stage.FENCE)
-public record ActiveOnCleanNode(String resource, String node, int foundOrder) {}
+public record ActiveOnCleanNode(@InstanceId String resource, String node, int foundOrder) {}

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -13,7 +14,7 @@ import dev.drover.model.contract.Stage;
  *     recorded
  */
 @InputFact(from = Stage.ASSESS)
-public record AgentReplaced(String resource, String node, String startedBy) {
+public record AgentReplaced(@InstanceId String resource, String node, String startedBy) {
   /** Creates the fact without the agent that started the resource. */
   public AgentReplaced(String resource, String node) {
     this(resource, node, "");

@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -14,4 +15,4 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ACT)
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
-public record Ban(String resource, String node, String reason) implements HasReason {}
+public record Ban(@InstanceId String resource, String node, String reason) implements HasReason {}

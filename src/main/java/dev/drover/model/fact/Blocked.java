@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -11,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as explanations show it
  */
 @ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
-public record Blocked(String resource, String reason) {}
+public record Blocked(@InstanceId String resource, String reason) {}

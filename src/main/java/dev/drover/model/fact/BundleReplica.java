@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -14,4 +15,4 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ASSESS)
 public record BundleReplica(
-    String bundle, String container, String address, String connection, String service) {}
+    String bundle, String container, String address, String connection, @InstanceId String service) {}

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -11,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  */
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
-public record CancelRecordedOperation(String resource, RecordedResult result, String reason) {}
+public record CancelRecordedOperation(@InstanceId String resource, RecordedResult result, String reason) {}

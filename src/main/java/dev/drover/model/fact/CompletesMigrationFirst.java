@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -12,4 +13,4 @@ import dev.drover.model.contract.Stage;
  * @param target the id of the target of the unfinished migration
  */
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
-public record CompletesMigrationFirst(String resource, String source, String target) {}
+public record CompletesMigrationFirst(@InstanceId String resource, String source, String target) {}

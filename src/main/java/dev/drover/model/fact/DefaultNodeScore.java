@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.Score;
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -13,4 +14,4 @@ import dev.drover.model.contract.Stage;
  * @param score the score; ±1 000 000 is ±INFINITY
  */
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
-public record DefaultNodeScore(String resource, Score score) {}
+public record DefaultNodeScore(@InstanceId String resource, Score score) {}

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -10,4 +11,4 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  */
 @ConcludedFact(from = Stage.ASSESS, until = Stage.EXECUTE)
-public record DeleteHistoryDirectly(String resource, String node) {}
+public record DeleteHistoryDirectly(@InstanceId String resource, String node) {}

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -11,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  */
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
-public record DeleteHistoryOnNode(String resource, String node) {}
+public record DeleteHistoryOnNode(@InstanceId String resource, String node) {}

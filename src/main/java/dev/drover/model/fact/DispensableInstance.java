@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -13,4 +14,4 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  */
 @InternalFact(from = Stage.ORDER)
-public record DispensableInstance(String dependent, String whole, Role role, String node) {}
+public record DispensableInstance(@InstanceId String dependent, String whole, Role role, String node) {}

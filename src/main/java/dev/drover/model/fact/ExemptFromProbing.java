@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -9,4 +10,4 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource's id
  */
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
-public record ExemptFromProbing(String resource) {}
+public record ExemptFromProbing(@InstanceId String resource) {}

@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -12,4 +13,4 @@ import dev.drover.model.contract.Stage;
  * @param count the number of failures
  */
 @InternalFact(from = Stage.SCORE)
-public record FailCountShare(String resource, String source, String node, int count) {}
+public record FailCountShare(@InstanceId String resource, String source, String node, int count) {}

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -11,7 +12,7 @@ import dev.drover.model.contract.Stage;
  * @param mustStop whether recovery needs a stop and not only a demotion
  */
 @ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
-public record Failed(String resource, String node, boolean mustStop) {
+public record Failed(@InstanceId String resource, String node, boolean mustStop) {
   /** Recovery needs a stop. */
   public static Failed needingStop(String resource, String node) {
     return new Failed(resource, node, true);

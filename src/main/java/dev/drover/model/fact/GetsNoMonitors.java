@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -9,4 +10,4 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource's id
  */
 @InternalFact(from = Stage.ACT)
-public record GetsNoMonitors(String resource) {}
+public record GetsNoMonitors(@InstanceId String resource) {}

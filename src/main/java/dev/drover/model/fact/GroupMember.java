@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -14,4 +15,4 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ASSESS)
 public record GroupMember(
-    String group, String member, String previous, int position, boolean promotable) {}
+    @InstanceId String group, @InstanceId String member, @InstanceId String previous, int position, boolean promotable) {}

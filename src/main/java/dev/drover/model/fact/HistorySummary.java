@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.Role;
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 import java.util.Set;
 
@@ -30,7 +31,7 @@ import java.util.Set;
  */
 @InputFact(from = Stage.ASSESS)
 public record HistorySummary(
-    String resource,
+    @InstanceId String resource,
     String node,
     String historyId,
     Role role,

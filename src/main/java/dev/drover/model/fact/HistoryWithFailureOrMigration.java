@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -15,4 +16,4 @@ import dev.drover.model.contract.Stage;
  */
 @InternalFact(from = Stage.ASSESS)
 public record HistoryWithFailureOrMigration(
-    String historyId, String resource, String node, boolean active, int historyPosition) {}
+    String historyId, @InstanceId String resource, String node, boolean active, int historyPosition) {}

@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,7 +11,7 @@ import dev.drover.model.contract.Stage;
  * @param onlyRole whether the primitive keeps its node, and only its role is decided anew
  */
 @InternalFact(from = Stage.PLACE)
-public record HoldLimit(String resource, boolean onlyRole) {
+public record HoldLimit(@InstanceId String resource, boolean onlyRole) {
   /** The whole hold ends. */
   public static HoldLimit of(String resource) {
     return new HoldLimit(resource, false);

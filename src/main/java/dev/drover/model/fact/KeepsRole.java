@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,4 +11,4 @@ import dev.drover.model.contract.Stage;
  * @param resource the primitive's id
  */
 @InternalFact(from = Stage.ORDER)
-public record KeepsRole(String resource) {}
+public record KeepsRole(@InstanceId String resource) {}

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -13,7 +14,7 @@ import dev.drover.model.contract.Stage;
  * @param cause the direct reason for this fact, which reports show
  */
 @InternalFact(from = Stage.ORDER)
-public record Lacks(String resource, Role role, boolean toKeepRole, Cause cause) {
+public record Lacks(@InstanceId String resource, Role role, boolean toKeepRole, Cause cause) {
   /** The primitive does not take the role, but keeps it if it has it. */
   public static Lacks toTake(String resource, Role role, Cause cause) {
     return new Lacks(resource, role, false, cause);

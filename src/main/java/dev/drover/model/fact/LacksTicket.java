@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 @InternalFact(from = Stage.ASSESS)
 public record LacksTicket(
-    String resource, String ticket, @Nullable Role role, String policy, boolean revoked) {
+    @InstanceId String resource, String ticket, @Nullable Role role, String policy, boolean revoked) {
   /** Whether only the promoted role needs the ticket. */
   public boolean isForPromotion() {
     return role == Role.PROMOTED;

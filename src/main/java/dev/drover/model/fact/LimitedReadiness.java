@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -14,5 +15,5 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  */
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
-public record LimitedReadiness(String resource, String node, Readiness readiness, String reason)
+public record LimitedReadiness(@InstanceId String resource, String node, Readiness readiness, String reason)
     implements HasReason {}

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -12,4 +13,4 @@ import dev.drover.model.contract.Stage;
  * @param since when the node asked to leave, in seconds since 1970
  */
 @ConcludedFact(from = Stage.SCORE, until = Stage.EXECUTE)
-public record LockedToNode(String resource, String node, long since) {}
+public record LockedToNode(@InstanceId String resource, String node, long since) {}

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -10,7 +11,7 @@ import dev.drover.model.contract.Stage;
  * @param byMaintenance whether maintenance is the reason
  */
 @ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
-public record ManagementSuspended(String resource, boolean byMaintenance) {
+public record ManagementSuspended(@InstanceId String resource, boolean byMaintenance) {
   /** Maintenance is not the reason. */
   public static ManagementSuspended of(String resource) {
     return new ManagementSuspended(resource, false);

@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,4 +11,4 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource's id
  */
 @InternalFact(from = Stage.FENCE)
-public record MayNotRecover(String resource) {}
+public record MayNotRecover(@InstanceId String resource) {}

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -12,4 +13,4 @@ import dev.drover.model.contract.Stage;
  * @param role {@code STARTED} or {@code PROMOTED}
  */
 @InternalFact(from = Stage.ORDER)
-public record MayNotStop(String resource, Role role) {}
+public record MayNotStop(@InstanceId String resource, Role role) {}

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -11,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param node the id of the node on which it is active
  */
 @InputFact(from = Stage.ACT)
-public record MayStay(String resource, String node) {}
+public record MayStay(@InstanceId String resource, String node) {}

@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -12,7 +13,7 @@ import dev.drover.model.contract.Stage;
  * @param alreadyBegun whether {@code migrate_to} has succeeded before this transition
  */
 @InternalFact(from = Stage.ACT)
-public record Migrate(String resource, String source, String target, boolean alreadyBegun) {
+public record Migrate(@InstanceId String resource, String source, String target, boolean alreadyBegun) {
   public static Migrate of(String resource, String source, String target) {
     return new Migrate(resource, source, target, false);
   }

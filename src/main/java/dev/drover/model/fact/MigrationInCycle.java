@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -10,4 +11,4 @@ import dev.drover.model.contract.Stage;
  * @param resource the primitive's id
  */
 @InputFact(from = Stage.ORDER)
-public record MigrationInCycle(String resource) {}
+public record MigrationInCycle(@InstanceId String resource) {}

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -12,4 +13,4 @@ import dev.drover.model.contract.Stage;
  * @param alreadyBegun whether {@code migrate_to} has succeeded before this transition
  */
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
-public record MovesLive(String resource, String source, String target, boolean alreadyBegun) {}
+public record MovesLive(@InstanceId String resource, String source, String target, boolean alreadyBegun) {}

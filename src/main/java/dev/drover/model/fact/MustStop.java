@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -11,7 +12,7 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as explanations show it
  */
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
-public record MustStop(String resource, String reason) implements HasReason {
+public record MustStop(@InstanceId String resource, String reason) implements HasReason {
   /** Whether the stop only serves a move, so that a live migration makes it unnecessary. */
   public boolean isForMove() {
     return reason.equals("move");

@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param value the resource's priority
  */
 @InternalFact(from = Stage.FENCE)
-public record NodePriorityShare(String node, String resource, int value) {}
+public record NodePriorityShare(String node, @InstanceId String resource, int value) {}

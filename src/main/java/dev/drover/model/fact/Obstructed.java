@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 import dev.drover.model.task.NamesTask;
 import dev.drover.model.task.TaskRange;
@@ -17,7 +18,7 @@ import dev.drover.model.task.TaskRange;
  */
 @InputFact(from = Stage.ORDER)
 public record Obstructed(
-    String resource,
+    @InstanceId String resource,
     @NamesTask(TaskRange.ROLE_CHANGE) String task,
     String first,
     @NamesTask(TaskRange.RELEASE) String firstTask) {}

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -12,4 +13,4 @@ import dev.drover.model.contract.Stage;
  * @param role the role in which it stays
  */
 @InternalFact(from = Stage.PLACE)
-public record OccupiesNode(String resource, String node, Role role) {}
+public record OccupiesNode(@InstanceId String resource, String node, Role role) {}

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -14,4 +15,4 @@ import dev.drover.model.contract.Stage;
  *     container's node; empty if it is placed nowhere
  */
 @InputFact(from = Stage.ORDER)
-public record Part(String resource, String whole, boolean replicated, String host) {}
+public record Part(@InstanceId String resource, @InstanceId String whole, boolean replicated, String host) {}

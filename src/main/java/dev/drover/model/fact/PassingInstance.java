@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param stillPasses whether none has failed since
  */
 @InternalFact(from = Stage.SCORE)
-public record PassingInstance(String resource, String node, boolean stillPasses) {}
+public record PassingInstance(@InstanceId String resource, String node, boolean stillPasses) {}

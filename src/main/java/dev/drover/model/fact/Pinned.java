@@ -3,6 +3,7 @@ package dev.drover.model.fact;
 import dev.drover.model.Role;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -15,4 +16,4 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ORDER)
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
-public record Pinned(String resource, Role role, Cause cause) {}
+public record Pinned(@InstanceId String resource, Role role, Cause cause) {}

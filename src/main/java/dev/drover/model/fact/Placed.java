@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.Role;
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -14,7 +15,7 @@ import dev.drover.model.contract.Stage;
  * @param baseName the resource's name without instance number
  */
 @InputFact(from = Stage.ACT)
-public record Placed(String resource, String node, Role role, String baseName) {
+public record Placed(@InstanceId String resource, String node, Role role, String baseName) {
   /** Whether the primitive is placed on a node. */
   public boolean hasNode() {
     return !node.isEmpty();

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -13,4 +14,4 @@ import dev.drover.model.contract.Stage;
  * @param primary the primitive that is followed
  */
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
-public record PlacedWith(String dependent, String primary) {}
+public record PlacedWith(@InstanceId String dependent, @InstanceId String primary) {}

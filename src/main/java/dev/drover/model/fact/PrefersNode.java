@@ -3,6 +3,7 @@ package dev.drover.model.fact;
 import dev.drover.model.Score;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -17,5 +18,5 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ACT)
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
-public record PrefersNode(String resource, String node, Score score, String reason)
+public record PrefersNode(@InstanceId String resource, String node, Score score, String reason)
     implements HasReason {}

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -11,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param value the priority
  */
 @ConcludedFact(from = Stage.ASSESS, until = Stage.PLACE)
-public record Priority(String resource, int value) {}
+public record Priority(@InstanceId String resource, int value) {}

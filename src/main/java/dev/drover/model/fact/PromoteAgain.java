@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -9,4 +10,4 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource's id
  */
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
-public record PromoteAgain(String resource) {}
+public record PromoteAgain(@InstanceId String resource) {}

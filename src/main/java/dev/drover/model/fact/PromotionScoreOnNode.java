@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.Score;
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -13,5 +14,5 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  */
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
-public record PromotionScoreOnNode(String resource, String node, Score score, String reason)
+public record PromotionScoreOnNode(@InstanceId String resource, String node, Score score, String reason)
     implements HasReason {}

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -10,4 +11,4 @@ import dev.drover.model.contract.Stage;
  * @param guest the id of the guest node
  */
 @ConcludedFact(from = Stage.FENCE, until = Stage.FENCE)
-public record RecoverForGuestNode(String resource, String guest) {}
+public record RecoverForGuestNode(@InstanceId String resource, String guest) {}

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 import dev.drover.model.task.NamesTask;
 import dev.drover.model.task.TaskRange;
@@ -14,4 +15,4 @@ import dev.drover.model.task.TaskRange;
  */
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record RecoveryTask(
-    String resource, String node, @NamesTask(TaskRange.RELEASE) String task) {}
+    @InstanceId String resource, String node, @NamesTask(TaskRange.RELEASE) String task) {}

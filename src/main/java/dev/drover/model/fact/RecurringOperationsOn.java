@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -13,4 +14,4 @@ import dev.drover.model.contract.Stage;
  * @param role its role there
  */
 @InternalFact(from = Stage.ACT)
-public record RecurringOperationsOn(String resource, String baseName, String node, Role role) {}
+public record RecurringOperationsOn(@InstanceId String resource, String baseName, String node, Role role) {}

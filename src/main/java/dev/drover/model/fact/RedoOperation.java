@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 import dev.drover.model.task.NamesTask;
 import dev.drover.model.task.TaskRange;
@@ -15,4 +16,4 @@ import dev.drover.model.task.TaskRange;
  */
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record RedoOperation(
-    String resource, @NamesTask(TaskRange.OPERATION) String operation, long intervalMs) {}
+    @InstanceId String resource, @NamesTask(TaskRange.OPERATION) String operation, long intervalMs) {}

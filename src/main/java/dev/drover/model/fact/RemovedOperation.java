@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,4 +11,4 @@ import dev.drover.model.contract.Stage;
  * @param result the recorded result
  */
 @InternalFact(from = Stage.ACT)
-public record RemovedOperation(String resource, RecordedResult result) {}
+public record RemovedOperation(@InstanceId String resource, RecordedResult result) {}

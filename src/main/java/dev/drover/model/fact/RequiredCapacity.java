@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -13,4 +14,4 @@ import dev.drover.model.contract.Stage;
  * @param amount what the primitive uses
  */
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
-public record RequiredCapacity(String resource, String name, int amount) {}
+public record RequiredCapacity(@InstanceId String resource, String name, int amount) {}

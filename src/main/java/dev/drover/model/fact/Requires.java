@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,4 +11,4 @@ import dev.drover.model.contract.Stage;
  * @param requirement {@code nothing}, {@code quorum}, {@code fencing} or {@code unfencing}
  */
 @InternalFact(from = Stage.ASSESS)
-public record Requires(String resource, String requirement) {}
+public record Requires(@InstanceId String resource, String requirement) {}

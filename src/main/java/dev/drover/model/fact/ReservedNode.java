@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -12,4 +13,4 @@ import dev.drover.model.contract.Stage;
  * @param resource the primitive's id
  */
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
-public record ReservedNode(String node, String resource) {}
+public record ReservedNode(String node, @InstanceId String resource) {}

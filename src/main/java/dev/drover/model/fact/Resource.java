@@ -4,6 +4,7 @@ import dev.drover.model.CheckOptions;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.RoleCommand;
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 import java.util.Map;
 
@@ -31,12 +32,12 @@ import java.util.Map;
  */
 @InputFact(from = Stage.ASSESS)
 public record Resource(
-    String id,
+    @InstanceId String id,
     String baseName,
     ResourceKind kind,
     int instance,
     String failCountName,
-    String parent,
+    @InstanceId String parent,
     String outermost,
     String standard,
     boolean removed,

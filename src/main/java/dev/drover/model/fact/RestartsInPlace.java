@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -10,7 +11,7 @@ import dev.drover.model.contract.Stage;
  * @param node the id of the member that ran it when contact was lost
  */
 @ConcludedFact(from = Stage.ASSESS, until = Stage.EXECUTE)
-public record RestartsInPlace(String resource, String node) {
+public record RestartsInPlace(@InstanceId String resource, String node) {
   /** The node attribute that lists these primitives. It is never replicated. */
   public static final String ATTRIBUTE = "#restarts-in-place";
 }

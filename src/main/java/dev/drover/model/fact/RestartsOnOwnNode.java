@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -10,4 +11,4 @@ import dev.drover.model.contract.Stage;
  * @param resource the primitive's id
  */
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
-public record RestartsOnOwnNode(String resource) {}
+public record RestartsOnOwnNode(@InstanceId String resource) {}

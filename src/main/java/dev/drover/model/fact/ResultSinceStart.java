@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -11,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param result the recorded result
  */
 @InputFact(from = Stage.ACT)
-public record ResultSinceStart(String resource, RecordedResult result) {}
+public record ResultSinceStart(@InstanceId String resource, RecordedResult result) {}

@@ -3,6 +3,7 @@ package dev.drover.model.fact;
 import dev.drover.model.Role;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -14,4 +15,4 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ORDER)
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
-public record RoleBlocked(String resource, Role role, Cause cause) {}
+public record RoleBlocked(@InstanceId String resource, Role role, Cause cause) {}

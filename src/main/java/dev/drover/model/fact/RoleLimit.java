@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.Role;
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -13,4 +14,4 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  */
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
-public record RoleLimit(String resource, Role role, String reason) implements HasReason {}
+public record RoleLimit(@InstanceId String resource, Role role, String reason) implements HasReason {}

@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param holdsRole whether it is promoted, and has not failed
  */
 @InternalFact(from = Stage.SCORE)
-public record RunningInstance(String resource, String node, boolean holdsRole) {}
+public record RunningInstance(@InstanceId String resource, String node, boolean holdsRole) {}

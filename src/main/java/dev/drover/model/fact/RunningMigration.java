@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -11,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param target the id of the node that it moves to
  */
 @ConcludedFact(from = Stage.ASSESS, until = Stage.EXECUTE)
-public record RunningMigration(String resource, String source, String target) {}
+public record RunningMigration(@InstanceId String resource, String source, String target) {}

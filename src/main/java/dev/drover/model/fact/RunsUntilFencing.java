@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -14,7 +15,7 @@ import dev.drover.model.contract.Stage;
  * @param inAnyCase false if it waits only when it serves a start or promotion that waits
  */
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
-public record RunsUntilFencing(String resource, String node, boolean inAnyCase) {
+public record RunsUntilFencing(@InstanceId String resource, String node, boolean inAnyCase) {
   /** The stop waits if it serves a start or promotion that waits. */
   public static RunsUntilFencing ifStartWaits(String resource, String node) {
     return new RunsUntilFencing(resource, node, false);

@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.Score;
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -12,4 +13,4 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  */
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
-public record ScoreOnAllNodes(String resource, Score score, String reason) implements HasReason {}
+public record ScoreOnAllNodes(@InstanceId String resource, Score score, String reason) implements HasReason {}

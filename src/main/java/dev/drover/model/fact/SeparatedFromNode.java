@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.Role;
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 import org.jspecify.annotations.Nullable;
 
@@ -17,4 +18,4 @@ import org.jspecify.annotations.Nullable;
  */
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
 public record SeparatedFromNode(
-    String resource, @Nullable Role role, String node, String nodeAttribute) {}
+    @InstanceId String resource, @Nullable Role role, String node, String nodeAttribute) {}

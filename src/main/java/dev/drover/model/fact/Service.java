@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -10,4 +11,4 @@ import dev.drover.model.contract.Stage;
  * @param stickiness the sum over its primitives; for a clone, that of one instance
  */
 @InternalFact(from = Stage.VERIFY)
-public record Service(String name, int stickiness) {}
+public record Service(@InstanceId String name, int stickiness) {}

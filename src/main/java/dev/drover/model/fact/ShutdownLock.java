@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -11,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param since the time of the shutdown in seconds since 1970
  */
 @ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
-public record ShutdownLock(String resource, String node, long since) {}
+public record ShutdownLock(@InstanceId String resource, String node, long since) {}

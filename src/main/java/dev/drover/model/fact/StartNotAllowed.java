@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -13,4 +14,4 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ORDER)
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
-public record StartNotAllowed(String resource, String reason) implements HasReason {}
+public record StartNotAllowed(@InstanceId String resource, String reason) implements HasReason {}

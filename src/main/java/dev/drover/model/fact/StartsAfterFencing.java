@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -12,7 +13,7 @@ import dev.drover.model.contract.Stage;
  *     for the fencing in either case
  */
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
-public record StartsAfterFencing(String resource, String node, boolean mustSucceed) {
+public record StartsAfterFencing(@InstanceId String resource, String node, boolean mustSucceed) {
   /** The fencing must succeed. */
   public static StartsAfterFencing mandatory(String resource, String node) {
     return new StartsAfterFencing(resource, node, true);

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 import java.util.Set;
 
@@ -18,4 +19,4 @@ import java.util.Set;
  */
 @InputFact(from = Stage.ACT)
 public record StateUnknown(
-    String resource, String node, boolean forAllInstances, Set<String> names) {}
+    @InstanceId String resource, String node, boolean forAllInstances, Set<String> names) {}

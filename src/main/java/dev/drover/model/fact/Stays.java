@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -15,7 +16,7 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  */
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
-public record Stays(String resource, String reason) implements HasReason {
+public record Stays(@InstanceId String resource, String reason) implements HasReason {
   private static final String GROUP_REASON = "another member of its group stays";
 
   /** Creates the hold that a member of a group has because another member is held. */

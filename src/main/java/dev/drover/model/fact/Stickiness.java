@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -12,4 +13,4 @@ import dev.drover.model.contract.Stage;
  * @param value the stickiness
  */
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
-public record Stickiness(String resource, int value) {}
+public record Stickiness(@InstanceId String resource, int value) {}

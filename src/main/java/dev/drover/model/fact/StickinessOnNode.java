@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.Score;
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -12,4 +13,4 @@ import dev.drover.model.contract.Stage;
  * @param score the score; ±1 000 000 is ±INFINITY
  */
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
-public record StickinessOnNode(String resource, String node, Score score) {}
+public record StickinessOnNode(@InstanceId String resource, String node, Score score) {}

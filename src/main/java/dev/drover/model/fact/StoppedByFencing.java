@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -11,7 +12,7 @@ import dev.drover.model.contract.Stage;
  * @param confirmed whether it counts as stopped only after the fencing has succeeded
  */
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
-public record StoppedByFencing(String resource, String node, boolean confirmed) {
+public record StoppedByFencing(@InstanceId String resource, String node, boolean confirmed) {
   public static StoppedByFencing onceConfirmed(String resource, String node) {
     return new StoppedByFencing(resource, node, true);
   }

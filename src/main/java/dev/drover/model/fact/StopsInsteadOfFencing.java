@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param node the guest node's id
  */
 @InternalFact(from = Stage.ASSESS)
-public record StopsInsteadOfFencing(String resource, String node) {}
+public record StopsInsteadOfFencing(@InstanceId String resource, String node) {}

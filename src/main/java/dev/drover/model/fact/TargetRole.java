@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.Role;
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -11,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param role the role
  */
 @ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
-public record TargetRole(String resource, Role role) {}
+public record TargetRole(@InstanceId String resource, Role role) {}

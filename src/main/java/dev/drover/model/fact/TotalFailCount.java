@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Score;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -13,7 +14,7 @@ import dev.drover.model.contract.Stage;
  * @param count the number of failures
  */
 @InternalFact(from = Stage.SCORE)
-public record TotalFailCount(String resource, String node, int count) {
+public record TotalFailCount(@InstanceId String resource, String node, int count) {
   /** Whether the count has reached {@code INFINITY}. */
   public boolean isInfinite() {
     return count >= Score.INFINITY.value();

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -14,7 +15,7 @@ import dev.drover.model.contract.Stage;
  *     that the stop does not affect the resource on other nodes
  */
 @ConcludedFact(from = Stage.ASSESS, until = Stage.EXECUTE)
-public record UnconditionalStop(String resource, String node, boolean afterMigration) {
+public record UnconditionalStop(@InstanceId String resource, String node, boolean afterMigration) {
   /** The stop affects the resource on other nodes, too. */
   public static UnconditionalStop of(String resource, String node) {
     return new UnconditionalStop(resource, node, false);

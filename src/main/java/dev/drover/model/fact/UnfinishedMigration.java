@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param target the id of the node that it moves to
  */
 @InternalFact(from = Stage.ASSESS)
-public record UnfinishedMigration(String resource, String source, String target) {}
+public record UnfinishedMigration(@InstanceId String resource, String source, String target) {}

@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
@@ -11,7 +12,7 @@ import dev.drover.model.contract.Stage;
  * @param byMaintenance whether maintenance is the reason
  */
 @InternalFact(from = Stage.ASSESS)
-public record Unmanaged(String resource, String baseName, boolean byMaintenance) {
+public record Unmanaged(@InstanceId String resource, String baseName, boolean byMaintenance) {
   /** Maintenance is not the reason. */
   public static Unmanaged of(String resource, String baseName) {
     return new Unmanaged(resource, baseName, false);

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -10,4 +11,4 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource's id
  */
 @InputFact(from = Stage.ACT)
-public record UsesCapacity(String resource) {}
+public record UsesCapacity(@InstanceId String resource) {}

@@ -3,6 +3,7 @@ package dev.drover.model.fact;
 import dev.drover.model.Role;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InstanceId;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -15,4 +16,4 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ORDER)
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
-public record WaitsForRole(String resource, String node, Role role, String reason) {}
+public record WaitsForRole(@InstanceId String resource, String node, Role role, String reason) {}

@@ -37,13 +37,26 @@ public final class RuleLiterals {
   private static final Pattern NODE_FIELD =
       Pattern.compile("Node\\.id|\\w+\\.node|PastMove\\.(source|target)");
 
-  /** The names that exist in a cluster, without instance numbers. */
+  /**
+   * The names that exist in some clusters, without instance numbers.
+   *
+   * @param clonesByMember the clone or bundle around each resource that only occurs inside of one
+   */
   public record ClusterNames(
-      Set<String> resources, Set<String> primitives, Set<String> nodeIds, Set<String> nodeNames) {}
+      Set<String> resources,
+      Set<String> primitives,
+      Set<String> nodeIds,
+      Set<String> nodeNames,
+      Map<String, String> clonesByMember) {
+    List<String> idsOutsideOfClones() {
+      return resources.stream().filter(name -> !clonesByMember.containsKey(name)).toList();
+    }
+  }
 
   /** A text that a field, such as {@code Ban.node}, is compared with or set to. */
   private record Literal(String field, String text, int offset) {}
 
+  private final RuleFolder ownFiles;
   private final List<RuleOutline> rules;
 
   /** Reads the files that differ from the built-in ones. */
@@ -51,21 +64,24 @@ public final class RuleLiterals {
     Collection<String> builtIn = BuiltInRules.read().textsByName().values();
     List<RuleFile> own =
         folder.files().stream().filter(file -> !builtIn.contains(file.text())).toList();
+    ownFiles = new RuleFolder(folder.path(), own);
     rules =
         own.isEmpty()
             ? List.of()
             : SuspiciousRuleFinder.readOutlines(
-                new RuleFolder(folder.path(), own), FactVocabulary.ofModel(), new ArrayList<>());
+                ownFiles, FactVocabulary.ofModel(), new ArrayList<>());
   }
 
   /** Returns a problem for each name that does not exist, or is of the wrong kind. */
   public List<RuleProblem> findUnknown(ClusterNames names) {
-    return rules.stream()
-        .flatMap(rule ->
-            Stream.concat(
-                    rule.conditions().stream().flatMap(RuleLiterals::read),
-                    rule.conclusions().stream().flatMap(RuleLiterals::read))
-                .flatMap(literal -> check(rule, literal, names)))
+    Stream<RuleProblem> unknown =
+        rules.stream()
+            .flatMap(rule ->
+                Stream.concat(
+                        rule.conditions().stream().flatMap(RuleLiterals::read),
+                        rule.conclusions().stream().flatMap(RuleLiterals::read))
+                    .flatMap(literal -> check(rule, literal, names)));
+    return Stream.concat(unknown, InstanceNameCheck.check(ownFiles, rules, names).stream())
         .sorted(RuleProblem.BY_POSITION)
         .toList();
   }
