@@ -54,7 +54,7 @@ public final class ManifestEditor {
     int index = items.stream().map(ManifestEditor::ruleOf).toList().indexOf(rule);
     if (index < 0) {
       index = items.size();
-      items.add(YamlNodes.text(rule));
+      items.add(YamlNodes.texts(Map.of(RULE, rule)));
     }
     if (reason != null) {
       Mapping entry = YamlNodes.with(YamlNodes.asMap(items.get(index)), RULE, YamlNodes.text(rule));

@@ -14,7 +14,7 @@ public final class SafetyRules {
   private static final String DISABLED =
       "disabled, so a service may run twice\nhint: to use the built-in rule, remove this entry";
   private static final String REPLACED =
-      "replaced without a reason\nhint: make sure that no service can run twice with your rule, and then write the entry as `rule: NAME` with `reason: TEXT` below it";
+      "replaced without a reason\nhint: make sure that no service can run twice with your rule, and then write the entry as `{rule: \"NAME\", reason: \"TEXT\"}`";
 
   private final List<RuleDescription> builtIn;
 

@@ -26,19 +26,6 @@ class RulesEditCommandTest {
   private static final String RULE = "A failed stop keeps the resource from starting there again";
   private static final String SAFETY_RULE = "An unclean node is fenced by fencing-action";
 
-  private static final String FENCING_TEST =
-      """
-      scenario: A lost node is fenced
-      cluster:
-        nodes: [n1, n2, n3]
-        resources:
-          - {primitive: web, agent: "systemd:web"}
-          - {primitive: power, agent: "stonith:fence_dummy", parameters: {pcmk_host_list: "n1 n2 n3"}}
-      steps:
-        - crash: n3
-          expect: {fenced: [n3]}
-      """;
-
   @TempDir private Path policy;
 
   private String run(int exitCode, Object... words) {
@@ -67,7 +54,7 @@ class RulesEditCommandTest {
     var original = RuleCatalogue.of(BuiltInRules.read()).find(RULE).orElseThrow();
     Policy result = Policy.read(created).orElseThrow();
     assertThat(result.manifest().guarded()).isNotNull();
-    assertThat(result.manifest().text()).contains("replace:\n  - " + RULE + "\n");
+    assertThat(result.manifest().text()).contains("replace:\n  - {rule: " + RULE + "}\n");
     assertThat(RuleCatalogue.of(result.ownRules()).rules())
         .singleElement()
         .satisfies(copy -> {
@@ -82,20 +69,22 @@ class RulesEditCommandTest {
   void safetyRulePassesWithReasonUntilItsOriginalChanges() throws IOException {
     assertThat(run(0, "rules", "edit", "--rules", policy, SAFETY_RULE))
         .contains("is replaced without a reason");
-    assertThat(run(1, "rules", "check", "--strict", policy)).contains("`reason: TEXT`");
+    assertThat(run(1, "rules", "check", "--strict", policy)).contains("reason: \"TEXT\"");
 
     Files.delete(onlyRuleFile());
     run(0, "rules", "edit", "--rules", policy, "--reason", "ours stays off", SAFETY_RULE);
-    Files.writeString(policy.resolve("fencing.yaml"), FENCING_TEST);
+    Path copy = onlyRuleFile();
+    // Its scenario fences a node, so the copy fires.
+    run(0, "rules", "new", "--rules", policy, "2-fence/hung");
     run(0, "rules", "check", "--strict", policy);
     run(0, "test", "--strict", "--rules", policy);
 
-    String reviewed = Files.readString(onlyRuleFile());
-    Files.writeString(onlyRuleFile(), reviewed.replaceAll("against \\w+", "against 0123456789"));
+    String reviewed = Files.readString(copy);
+    Files.writeString(copy, reviewed.replaceAll("against \\w+", "against 0123456789"));
     String mark =
         reviewed.lines().filter(line -> line.contains("against")).findFirst().orElseThrow();
     assertThat(run(1, "rules", "check", "--strict", policy))
-        .contains(onlyRuleFile() + ":", "has changed since", "`" + mark.strip() + "`");
+        .contains(copy + ":", "has changed since", "`" + mark.strip() + "`");
     assertThat(run(1, "test", "--strict", "--rules", policy)).contains("has changed since");
   }
 
