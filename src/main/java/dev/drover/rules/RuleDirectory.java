@@ -81,7 +81,8 @@ public final class RuleDirectory {
    * @throws InvalidRulesException if they have a former name, or are nested too deeply
    */
   public static StoredRules accept(Path folder, StoredRules files) {
-    NestingLimit.check(new RuleFolder(folder, List.of()).withTexts(files.ruleFiles().textsByName()));
+    NestingLimit.check(
+        new RuleFolder(folder, List.of()).withTexts(files.ruleFiles().textsByName()));
     rejectFormerNames(folder, files);
     return RuleMigration.stamp(files);
   }

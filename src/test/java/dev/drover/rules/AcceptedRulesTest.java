@@ -48,7 +48,8 @@ class AcceptedRulesTest {
   void deepNestingStillLoads() {
     String when = "(".repeat(8) + "Seen(online == true) and Seen()" + ")".repeat(8);
     Path folder =
-        RuleFolderWriter.writeFolder(temp, "1-a/a.drl", RuleFolderWriter.ruleText("deep", when, ""));
+        RuleFolderWriter.writeFolder(
+            temp, "1-a/a.drl", RuleFolderWriter.ruleText("deep", when, ""));
     List<RuleProblem> warnings = new ArrayList<>();
 
     RuleEngine accepted = RuleEngine.loadAccepted(folder, null, warnings::add);

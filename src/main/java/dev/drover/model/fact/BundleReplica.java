@@ -15,4 +15,8 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ASSESS)
 public record BundleReplica(
-    String bundle, String container, String address, String connection, @InstanceId String service) {}
+    String bundle,
+    String container,
+    String address,
+    String connection,
+    @InstanceId String service) {}

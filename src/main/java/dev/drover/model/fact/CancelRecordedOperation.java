@@ -12,4 +12,5 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  */
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
-public record CancelRecordedOperation(@InstanceId String resource, RecordedResult result, String reason) {}
+public record CancelRecordedOperation(
+    @InstanceId String resource, RecordedResult result, String reason) {}

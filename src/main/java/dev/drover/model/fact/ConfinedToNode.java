@@ -13,4 +13,5 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  */
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
-public record ConfinedToNode(@InstanceId String resource, String node, String reason) implements Confinement {}
+public record ConfinedToNode(@InstanceId String resource, String node, String reason)
+    implements Confinement {}

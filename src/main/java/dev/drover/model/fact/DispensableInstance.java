@@ -14,4 +14,5 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  */
 @InternalFact(from = Stage.ORDER)
-public record DispensableInstance(@InstanceId String dependent, String whole, Role role, String node) {}
+public record DispensableInstance(
+    @InstanceId String dependent, String whole, Role role, String node) {}

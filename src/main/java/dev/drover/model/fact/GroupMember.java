@@ -15,4 +15,8 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ASSESS)
 public record GroupMember(
-    @InstanceId String group, @InstanceId String member, @InstanceId String previous, int position, boolean promotable) {}
+    @InstanceId String group,
+    @InstanceId String member,
+    @InstanceId String previous,
+    int position,
+    boolean promotable) {}

@@ -16,4 +16,8 @@ import dev.drover.model.contract.Stage;
  */
 @InternalFact(from = Stage.ASSESS)
 public record HistoryWithFailureOrMigration(
-    String historyId, @InstanceId String resource, String node, boolean active, int historyPosition) {}
+    String historyId,
+    @InstanceId String resource,
+    String node,
+    boolean active,
+    int historyPosition) {}

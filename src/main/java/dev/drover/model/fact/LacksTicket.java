@@ -17,7 +17,11 @@ import org.jspecify.annotations.Nullable;
  */
 @InternalFact(from = Stage.ASSESS)
 public record LacksTicket(
-    @InstanceId String resource, String ticket, @Nullable Role role, String policy, boolean revoked) {
+    @InstanceId String resource,
+    String ticket,
+    @Nullable Role role,
+    String policy,
+    boolean revoked) {
   /** Whether only the promoted role needs the ticket. */
   public boolean isForPromotion() {
     return role == Role.PROMOTED;

@@ -15,5 +15,6 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  */
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
-public record LimitedReadiness(@InstanceId String resource, String node, Readiness readiness, String reason)
+public record LimitedReadiness(
+    @InstanceId String resource, String node, Readiness readiness, String reason)
     implements HasReason {}

@@ -13,7 +13,8 @@ import dev.drover.model.contract.Stage;
  * @param alreadyBegun whether {@code migrate_to} has succeeded before this transition
  */
 @InternalFact(from = Stage.ACT)
-public record Migrate(@InstanceId String resource, String source, String target, boolean alreadyBegun) {
+public record Migrate(
+    @InstanceId String resource, String source, String target, boolean alreadyBegun) {
   public static Migrate of(String resource, String source, String target) {
     return new Migrate(resource, source, target, false);
   }

@@ -13,4 +13,5 @@ import dev.drover.model.contract.Stage;
  * @param alreadyBegun whether {@code migrate_to} has succeeded before this transition
  */
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
-public record MovesLive(@InstanceId String resource, String source, String target, boolean alreadyBegun) {}
+public record MovesLive(
+    @InstanceId String resource, String source, String target, boolean alreadyBegun) {}

@@ -15,4 +15,5 @@ import dev.drover.model.contract.Stage;
  *     container's node; empty if it is placed nowhere
  */
 @InputFact(from = Stage.ORDER)
-public record Part(@InstanceId String resource, @InstanceId String whole, boolean replicated, String host) {}
+public record Part(
+    @InstanceId String resource, @InstanceId String whole, boolean replicated, String host) {}

@@ -14,5 +14,5 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  */
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
-public record PromotionScoreOnNode(@InstanceId String resource, String node, Score score, String reason)
-    implements HasReason {}
+public record PromotionScoreOnNode(
+    @InstanceId String resource, String node, Score score, String reason) implements HasReason {}

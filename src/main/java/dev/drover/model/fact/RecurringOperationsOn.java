@@ -14,4 +14,5 @@ import dev.drover.model.contract.Stage;
  * @param role its role there
  */
 @InternalFact(from = Stage.ACT)
-public record RecurringOperationsOn(@InstanceId String resource, String baseName, String node, Role role) {}
+public record RecurringOperationsOn(
+    @InstanceId String resource, String baseName, String node, Role role) {}

@@ -16,4 +16,6 @@ import dev.drover.model.task.TaskRange;
  */
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record RedoOperation(
-    @InstanceId String resource, @NamesTask(TaskRange.OPERATION) String operation, long intervalMs) {}
+    @InstanceId String resource,
+    @NamesTask(TaskRange.OPERATION) String operation,
+    long intervalMs) {}

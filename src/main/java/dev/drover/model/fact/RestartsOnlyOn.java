@@ -13,4 +13,5 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason of the hold
  */
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
-public record RestartsOnlyOn(@InstanceId String resource, String node, String reason) implements Confinement {}
+public record RestartsOnlyOn(@InstanceId String resource, String node, String reason)
+    implements Confinement {}

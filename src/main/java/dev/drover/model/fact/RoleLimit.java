@@ -14,4 +14,5 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  */
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
-public record RoleLimit(@InstanceId String resource, Role role, String reason) implements HasReason {}
+public record RoleLimit(@InstanceId String resource, Role role, String reason)
+    implements HasReason {}

@@ -12,4 +12,5 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  */
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
-public record RunRecurringForStopped(@InstanceId String resource, Operation operation, String node) {}
+public record RunRecurringForStopped(
+    @InstanceId String resource, Operation operation, String node) {}

@@ -13,4 +13,5 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  */
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
-public record ScoreOnAllNodes(@InstanceId String resource, Score score, String reason) implements HasReason {}
+public record ScoreOnAllNodes(@InstanceId String resource, Score score, String reason)
+    implements HasReason {}

@@ -61,7 +61,9 @@ public final class NestingLimit {
                 source.column(offset),
                 null,
                 new Prose("more than " + MAX_LEVELS + " levels of nesting"),
-                "at most " + MAX_LEVELS + " levels of parentheses, brackets, casts and type arguments",
+                "at most "
+                    + MAX_LEVELS
+                    + " levels of parentheses, brackets, casts and type arguments",
                 "remove needless parentheses, or bind a part to a variable; each level multiplies the time to compile"));
       }
       start = end;
