@@ -194,7 +194,7 @@ class FactContractTest {
                   .filter(field -> cloned.contains(field.group(2)))
                   .forEach(field -> fields.add(fact.group(1) + "." + field.group(1))));
     }
-    assertThat(fields).contains("Resource.baseName");
+    assertThat(fields).contains("Placed.baseName");
     return fields;
   }
 

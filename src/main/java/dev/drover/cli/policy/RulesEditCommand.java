@@ -44,7 +44,7 @@ import picocli.CommandLine.Spec;
           + "). It is created if it does not exist."
     },
     footer =
-        "  drover rules edit --rules my-policy 'A failed stop keeps the resource from starting'")
+        "  drover rules edit --rules my-policy failed stop keeps the resource from starting")
 final class RulesEditCommand implements Callable<Integer> {
   private static final int MAX_LISTED_RULES = 20;
   private static final int MAX_WORDS_IN_FILE_NAME = 8;
@@ -52,8 +52,9 @@ final class RulesEditCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "NAME",
+      arity = "1..*",
       description = "The name of the built-in rule, or a part that no other name has.")
-  private String name = "";
+  private List<String> nameWords = List.of();
 
   @Option(
       names = "--reason",
@@ -98,6 +99,7 @@ final class RulesEditCommand implements Callable<Integer> {
   }
 
   private RuleDescription findRule(RuleCatalogue catalogue) {
+    String name = String.join(" ", nameWords);
     List<RuleDescription> found = catalogue.search(name);
     if (found.isEmpty()) {
       List<String> names = catalogue.rules().stream().map(RuleDescription::name).toList();
