@@ -1,5 +1,6 @@
 package dev.drover.change;
 
+import dev.drover.state.PolicyHistory;
 import dev.drover.format.InputException;
 import dev.drover.format.Prose;
 import dev.drover.format.yaml.ProblemCollector;
@@ -34,12 +35,14 @@ import org.jspecify.annotations.Nullable;
  * @param overrides settings that commands have overridden
  * @param rules text of each rule file by path; empty for the built-in rules
  * @param grantedTickets the tickets that the cluster had
+ * @param policyHistory null if a leader or command of 0.7.0 or earlier was involved
  */
 public record ClusterBackup(
     String configuration,
     List<ConfigurationOverride> overrides,
     Map<String, String> rules,
-    List<String> grantedTickets) {
+    List<String> grantedTickets,
+    @Nullable PolicyHistory policyHistory) {
   /** The version of the files, which changes if the last release could not read them. */
   private static final String FORMAT = "3";
 
@@ -51,11 +54,23 @@ public record ClusterBackup(
   private static final String TICKETS = "tickets.yaml";
   private static final String RULES = "rules/";
 
+  /** One file, because ten copies of all rules could exceed the number of files in an archive. */
+  private static final String POLICY_HISTORY = "policy-history.json";
+
   private static final String CHANGES_COMMENT =
       "# Overrides of the configuration, set by commands such as `drover node standby`\n";
 
   private static final String TICKETS_COMMENT =
       "# The tickets that were granted. `drover cluster restore` does not grant them again, because another cluster may have them.\n";
+
+  /** Creates a backup without revisions of the policy. */
+  public ClusterBackup(
+      String configuration,
+      List<ConfigurationOverride> overrides,
+      Map<String, String> rules,
+      List<String> grantedTickets) {
+    this(configuration, overrides, rules, grantedTickets, null);
+  }
 
   /** Reads the response to a request for the state. */
   public static ClusterBackup of(CommandResponse exported) throws IOException {
@@ -79,7 +94,8 @@ public record ClusterBackup(
         snapshot.status().tickets().stream()
             .filter(ticket -> ticket.granted() && !ticket.standby())
             .map(TicketState::id)
-            .toList());
+            .toList(),
+        snapshot.policyHistory());
   }
 
   /**
@@ -98,6 +114,9 @@ public record ClusterBackup(
     files.put(
         TICKETS, TICKETS_COMMENT + lines(grantedTickets.stream().map(YamlNodes::text).toList()));
     stored.toFiles().forEach((path, text) -> files.put(RULES + path, text));
+    if (policyHistory != null) {
+      files.put(POLICY_HISTORY, new String(MessageCodec.toJson(policyHistory), StandardCharsets.UTF_8));
+    }
     return files;
   }
 
@@ -164,7 +183,23 @@ public record ClusterBackup(
       }
     });
     return new ClusterBackup(
-        configuration, overrides, StoredRules.ofFiles(rules).entries(), tickets);
+        configuration, overrides, StoredRules.ofFiles(rules).entries(), tickets, parsePolicyHistory(files, archive));
+  }
+
+  private static @Nullable PolicyHistory parsePolicyHistory(Map<String, String> files, String archive)
+      throws InputException {
+    String json = files.get(POLICY_HISTORY);
+    try {
+      return json == null
+          ? null
+          : MessageCodec.fromJson(json.getBytes(StandardCharsets.UTF_8), PolicyHistory.class);
+    } catch (IOException damaged) {
+      throw new InputException(
+          archive + "/" + POLICY_HISTORY,
+          new Prose("damaged data"),
+          "the revisions as `drover cluster backup` writes them",
+          "delete this file from the archive to restore everything else");
+    }
   }
 
   private static YamlNode parseFile(Map<String, String> files, String name, String archive)

@@ -1,5 +1,7 @@
 package dev.drover.change;
 
+import dev.drover.protocol.OperatorRequest.RestoreRevision;
+import dev.drover.state.PolicyRevision;
 import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationChange.Result;
 import dev.drover.change.ConfigurationChange.Target;
@@ -77,6 +79,10 @@ public final class ClusterRestoration {
       differences = store.shown().differences(saved, store::request);
       warnAboutMasks(saved.configuration());
     }
+    if (backup.policyHistory() != null && present.policyHistory() == null) {
+      warn.accept(
+          "the leader runs 0.7.0, so the earlier revisions of the policy are not restored\nhint: restore the backup again after the upgrade");
+    }
     if (plan.hasNewRules()) {
       if (mode.isGuarded()) {
         throw new FailedCommandException(
@@ -147,6 +153,7 @@ public final class ClusterRestoration {
       if (rulesChange != null) {
         commit(rulesChange);
       }
+      restoreRevisions(plan);
       // After the file has changed, a repeated restore could no longer find these stops.
       List<ConfigurationOverride> ofNewNames = findStopsOfNewNames(plan);
       for (ConfigurationOverride stop : plan.keptStops()) {
@@ -195,6 +202,19 @@ public final class ClusterRestoration {
                 Stream.of("restored"),
                 plan.records().stream().map(EligibilityRecord::explainVoiding))
             .collect(Collectors.joining("\n")));
+  }
+
+  /** A revision that the leader finds invalid must not prevent the rest of the restore. */
+  private void restoreRevisions(RestorePlan plan) throws IOException {
+    for (PolicyRevision revision : plan.revisions()) {
+      CommandResponse response = store.request(new RestoreRevision(revision));
+      if (response.exitCode() == CommandResponse.INVALID) {
+        warn.accept(
+            "revision %s is not restored: %s".formatted(revision.fingerprint(), response.text()));
+      } else {
+        ClusterStore.requireCommitted(response);
+      }
+    }
   }
 
   /** Returns the kept stops that the leader accepts only once the backup's file is applied. */

@@ -1,5 +1,8 @@
 package dev.drover.change;
 
+import dev.drover.format.Prose;
+import dev.drover.state.PolicyRevision;
+import dev.drover.state.PolicyHistory;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
@@ -31,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param keptStops the overrides that keep the stops which the backup would end
  * @param records the records of eligibility in the cluster or the backup, which are voided
  * @param voiding the changes that void them
+ * @param revisions those of the backup's policy that are added to the cluster's history
  */
 public record RestorePlan(
     boolean hasNewConfiguration,
@@ -38,7 +42,8 @@ public record RestorePlan(
     List<ConfigurationOverride> overrides,
     List<ConfigurationOverride> keptStops,
     List<EligibilityRecord> records,
-    List<ConfigurationOverride> voiding) {
+    List<ConfigurationOverride> voiding,
+    List<PolicyRevision> revisions) {
   /**
    * Compares a cluster with a backup.
    *
@@ -92,7 +97,19 @@ public record RestorePlan(
         overrides,
         keptStops,
         records,
-        toVoiding(records, RemoteNodes.declaredIn(configuration)));
+        toVoiding(records, RemoteNodes.declaredIn(configuration)),
+        findMissingRevisions(present.policyHistory(), backup.policyHistory()));
+  }
+
+  /** Returns the revisions to which the cluster could not roll back without the backup. */
+  private static List<PolicyRevision> findMissingRevisions(
+      @Nullable PolicyHistory present, @Nullable PolicyHistory saved) {
+    if (present == null || saved == null) {
+      return List.of();
+    }
+    return present.findMissing(saved).stream()
+        .filter(revision -> present.find(revision.fingerprint()).isEmpty())
+        .toList();
   }
 
   /** A restart ends its own stop. The maintenance of an interrupted restore ends with this one. */
@@ -189,6 +206,10 @@ public record RestorePlan(
       lines.add(
           "Rules:\n  " + (files == 0 ? "the built-in rules" : files + " files from the backup"));
     }
+    if (!revisions.isEmpty()) {
+      lines.add(
+          "History of the policy:\n  " + Prose.count(revisions.size(), "revision") + " from the backup");
+    }
     if (isEmpty()) {
       lines.add("The cluster already matches the backup.");
     }
@@ -206,6 +227,7 @@ public record RestorePlan(
         && !hasNewRules
         && overrides.isEmpty()
         && keptStops.isEmpty()
-        && records.isEmpty();
+        && records.isEmpty()
+        && revisions.isEmpty();
   }
 }

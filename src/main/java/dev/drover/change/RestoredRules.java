@@ -26,7 +26,7 @@ final class RestoredRules {
     CommandResponse response = store.request(new CheckStoredRules(files));
     if (!response.result().isUnknownCommand()) {
       requireUsable(response);
-      return new RestoreRules(files);
+      return new RestoreRules(new ApplyRules(files, -1, false, "restored from a backup"));
     }
     // A leader of 0.7.0 takes only new rules. Their effect is unknown without the rest of the
     // backup.

@@ -27,7 +27,10 @@ public enum Capability {
   VIRTUAL_NODE_TIMEOUT(8),
 
   /** A member of a pair keeps its log against the later one of a member that has started alone. */
-  LONE_START(8);
+  LONE_START(8),
+
+  /** Members keep the revisions of the policy. */
+  POLICY_REVISIONS(8);
 
   /** The oldest release whose nodes and commands are supported. */
   public static final String OLDEST_RELEASE = "0.7.0";

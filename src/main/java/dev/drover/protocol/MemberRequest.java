@@ -182,6 +182,15 @@ public sealed interface MemberRequest {
     }
   }
 
+  /** Asks a member for its revisions of the policy, unless they have this digest. */
+  @Verb("member-policy-history")
+  record ShowPolicyHistory(String digest) implements MemberRequest {
+    @Override
+    public Map<String, String> arguments() {
+      return ArgumentBinding.write(this).values();
+    }
+  }
+
   /** Asks for the condition of the machine and its daemon. */
   @Verb("member-condition")
   record ShowCondition() implements MemberRequest {}

@@ -1,5 +1,6 @@
 package dev.drover.protocol;
 
+import dev.drover.protocol.MemberRequest.ShowPolicyHistory;
 import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.MemberRequest.AnnounceExit;
 import dev.drover.protocol.MemberRequest.ClientLeft;
@@ -73,6 +74,7 @@ public final class MemberRequests {
                 sent.get("failure")));
     add(CompileRules.class, sent -> new CompileRules(sent));
     add(CompileStoredRules.class, sent -> new CompileStoredRules(sent));
+    add(ShowPolicyHistory.class, sent -> new ShowPolicyHistory(sent.getOrDefault("digest", "")));
     add(ShowCondition.class, sent -> new ShowCondition());
     add(ShowFollowedLeader.class, sent -> new ShowFollowedLeader());
     add(ShowOwnState.class, sent -> new ShowOwnState());

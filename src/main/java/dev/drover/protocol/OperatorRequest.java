@@ -2,6 +2,7 @@ package dev.drover.protocol;
 
 import static dev.drover.protocol.CommandArguments.NONE;
 
+import dev.drover.state.PolicyRevision;
 import dev.drover.format.report.ClusterStatusReport.Part;
 import dev.drover.format.report.SubjectExplanationReport.ReportForm;
 import dev.drover.model.Role;
@@ -848,25 +849,44 @@ public sealed interface OperatorRequest {
    *
    * @param files text by path; empty for the built-in rules
    * @param skipsMissingMembers whether unreachable members need not compile the rules first
+   * @param message the reason for the change; null if there is none
    */
-  record ApplyRules(Map<String, String> files, long expectedIndex, boolean skipsMissingMembers)
+  record ApplyRules(
+      Map<String, String> files,
+      long expectedIndex,
+      boolean skipsMissingMembers,
+      @Nullable String message)
       implements OperatorRequest, Change {
     public static final String VERB = "policy-apply";
+
+    /** A leader of 0.7.0 does not know this verb. It would take a message for a file. */
+    public static final String VERB_WITH_MESSAGE = "policy-apply-with-message";
+
+    public ApplyRules {
+      PolicyRevision.checkMessage(message);
+    }
+
+    /** Creates a request without a message. */
+    public ApplyRules(Map<String, String> files, long expectedIndex, boolean skipsMissingMembers) {
+      this(files, expectedIndex, skipsMissingMembers, null);
+    }
 
     @Override
     public Encoded encode() {
       return new Encoded(
-          VERB,
+          message == null ? VERB : VERB_WITH_MESSAGE,
           new CommandArguments(files)
               .with("expected", expectedIndex)
-              .withFlag("skip-missing", skipsMissingMembers));
+              .withFlag("skip-missing", skipsMissingMembers)
+              .with("message", message));
     }
 
     public static ApplyRules read(CommandArguments arguments) {
       Map<String, String> files = new TreeMap<>(arguments.values());
       files.remove("expected");
       boolean skipsMissingMembers = files.remove("skip-missing") != null;
-      return new ApplyRules(files, arguments.expectedIndex(), skipsMissingMembers);
+      String message = files.remove("message");
+      return new ApplyRules(files, arguments.expectedIndex(), skipsMissingMembers, message);
     }
   }
 
@@ -889,20 +909,43 @@ public sealed interface OperatorRequest {
   }
 
   /**
-   * Replaces the rules by those of a backup, which are checked as stored rules, not as new ones.
-   *
-   * @param files text by path; empty for the built-in rules
+   * Makes a change with the rules of a backup or an earlier revision, which are checked as stored
+   * rules, not as new ones.
    */
-  record RestoreRules(Map<String, String> files) implements OperatorRequest, Change {
+  record RestoreRules(ApplyRules change) implements OperatorRequest, Change {
     public static final String VERB = "policy-restore";
 
     @Override
     public Encoded encode() {
-      return new Encoded(VERB, new CommandArguments(files));
+      return new Encoded(VERB, change.encode().arguments());
     }
 
     public static RestoreRules read(CommandArguments arguments) {
-      return new RestoreRules(arguments.values());
+      return new RestoreRules(ApplyRules.read(arguments));
+    }
+  }
+
+  /** Adds a revision of a backup to the history of the policy, and keeps the rules. */
+  record RestoreRevision(PolicyRevision revision) implements OperatorRequest, Change {
+    public static final String VERB = "policy-restore-revision";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(
+          VERB,
+          new CommandArguments(revision.files())
+              .with("author", revision.author())
+              .with("time", revision.time())
+              .with("message", revision.message()));
+    }
+
+    public static RestoreRevision read(CommandArguments arguments) {
+      Map<String, String> files = new TreeMap<>(arguments.values());
+      String author = files.remove("author");
+      Long time = files.remove("time") == null ? null : arguments.requireNumber("time");
+      String message = files.remove("message");
+      PolicyRevision.checkMessage(message);
+      return new RestoreRevision(new PolicyRevision(files, author, time, message));
     }
   }
 
@@ -911,19 +954,32 @@ public sealed interface OperatorRequest {
    *
    * @param files text by path; empty for the built-in rules
    * @param isForced whether the operator accepts that services stop
+   * @param isStored whether the rules are those of an earlier revision
    */
-  record PreviewRules(Map<String, String> files, boolean isForced) implements OperatorRequest {
+  record PreviewRules(Map<String, String> files, boolean isForced, boolean isStored)
+      implements OperatorRequest {
     public static final String VERB = "policy-plan";
+
+    /** A leader of 0.7.0 does not know this verb. */
+    public static final String VERB_FOR_STORED = "policy-plan-stored";
+
+    /** Creates a request for new rules. */
+    public PreviewRules(Map<String, String> files, boolean isForced) {
+      this(files, isForced, false);
+    }
 
     @Override
     public Encoded encode() {
-      return new Encoded(VERB, new CommandArguments(files).withFlag("force", isForced));
+      return new Encoded(
+          isStored ? VERB_FOR_STORED : VERB,
+          new CommandArguments(files).withFlag("force", isForced).withFlag("stored", isStored));
     }
 
     public static PreviewRules read(CommandArguments arguments) {
       Map<String, String> files = new TreeMap<>(arguments.values());
       boolean isForced = files.remove("force") != null;
-      return new PreviewRules(files, isForced);
+      boolean isStored = files.remove("stored") != null;
+      return new PreviewRules(files, isForced, isStored);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.drover.recording;
 
+import dev.drover.state.PolicyRevision;
 import dev.drover.controller.MoveCauseFinder;
 import dev.drover.format.report.ChangeSummary;
 import dev.drover.model.config.Secrets;
@@ -35,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param actions the first actions, which include probes and monitors
  * @param actionCount the number of all actions
  * @param subjects the nodes and resources of all changes, with their groups and clones
+ * @param revision that of the policy which has decided; null for the built-in rules, and in a
+ *     recording of 0.7.0
  */
 public record RecordingSummary(
     String node,
@@ -46,7 +49,8 @@ public record RecordingSummary(
     int changeCount,
     List<String> actions,
     int actionCount,
-    List<String> subjects) {
+    List<String> subjects,
+    @Nullable String revision) {
   /** Sorts the decisions of all members, oldest first. */
   public static final Comparator<RecordingSummary> BY_TIME =
       Comparator.comparing(RecordingSummary::time)
@@ -72,6 +76,7 @@ public record RecordingSummary(
     // A daemon keeps a thousand summaries in memory, and most of their texts recur.
     actions = actions.stream().map(String::intern).toList();
     subjects = subjects.stream().map(String::intern).toList();
+    revision = revision == null ? null : revision.intern();
   }
 
   /** Returns the name by which commands select the recording, such as {@code n1-42}. */
@@ -116,7 +121,8 @@ public record RecordingSummary(
         changes.size(),
         plan.actions().stream().limit(MAX_LISTED).toList(),
         plan.actions().size(),
-        findSubjects(decision, changes));
+        findSubjects(decision, changes),
+        made.rules().isEmpty() ? null : PolicyRevision.fingerprintOf(made.rules()));
   }
 
   /** Returns a copy whose reasons lack further secrets. */
@@ -135,7 +141,8 @@ public record RecordingSummary(
         changeCount,
         actions,
         actionCount,
-        subjects);
+        subjects,
+        revision);
   }
 
   private static String describe(PlannedChange planned) {

@@ -155,22 +155,35 @@ public final class ClusterStateMachine {
   }
 
   private EntryResult applyRules(long index, LogEntry.RulesChange change) {
+    PolicyRevision earlier = change.earlierRevision();
+    if (earlier != null) {
+      // Everything else, even the index, stays as on a member of 0.7.0.
+      snapshot = snapshot.withPolicyHistory(PolicyHistory.of(snapshot).withEarlier(earlier));
+      return EntryResult.applied(index);
+    }
     if (isOutdated(change.expectedIndex(), snapshot.rulesIndex())) {
       return EntryResult.rejected(
           index, outdatedIndexMessage("policy", snapshot.rulesIndex(), change.expectedIndex()));
     }
-    String event =
-        "%s: applied %s"
-            .formatted(
-                change.author(), change.files().isEmpty() ? "the built-in rules" : "custom rules");
+    PolicyRevision revision =
+        new PolicyRevision(change.files(), change.author(), change.time(), change.message());
+    String event = change.author() + ": " + describe(revision);
     replaceSnapshot(
         snapshot.withRules(
             index,
-            change.files(),
+            revision,
             new LastChange(change.author(), change.time()),
             appendEvents(
                 index, change.time(), change.author(), Change.CONFIGURATION, List.of(event))));
     return EntryResult.applied(index);
+  }
+
+  private static String describe(PolicyRevision revision) {
+    String rules =
+        revision.files().isEmpty()
+            ? "the built-in rules"
+            : "custom rules, revision " + revision.fingerprint();
+    return "applied " + rules + (revision.message() == null ? "" : ": " + revision.message());
   }
 
   private EntryResult applyNodes(long index, LogEntry.NodeListChange change) {

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  *     protects more stops.
  * @param fileDefaults those of the stored cluster file; null for a CIB, and until every member
  *     knows them
+ * @param policyHistory null until the rules change, and after a member of 0.7.0 has stored the
+ *     state; read it with {@link PolicyHistory#of}
  */
 public record ClusterStateSnapshot(
     long index,
@@ -44,7 +46,8 @@ public record ClusterStateSnapshot(
     @StoredName("changed") @Nullable LastChange lastChange,
     @Nullable NodeList nodes,
     @Nullable List<ConfigurationOverride> statedStops,
-    @Nullable FileDefaults fileDefaults) {
+    @Nullable FileDefaults fileDefaults,
+    @Nullable PolicyHistory policyHistory) {
   /** Creates a state in which any stop may be an operator's. */
   public ClusterStateSnapshot(
       long index,
@@ -72,6 +75,7 @@ public record ClusterStateSnapshot(
         fencingRecords,
         lastChange,
         nodes,
+        null,
         null,
         null);
   }
@@ -106,7 +110,8 @@ public record ClusterStateSnapshot(
         lastChange,
         newNodes,
         statedStops,
-        fileDefaults);
+        fileDefaults,
+        policyHistory);
   }
 
   /** Returns the state of a new cluster. */
@@ -158,7 +163,8 @@ public record ClusterStateSnapshot(
         newChange,
         nodes,
         newStatedStops,
-        fileDefaults);
+        fileDefaults,
+        policyHistory);
   }
 
   /** Returns a copy in which the stored file has other defaults. */
@@ -177,12 +183,13 @@ public record ClusterStateSnapshot(
         lastChange,
         nodes,
         statedStops,
-        newDefaults);
+        newDefaults,
+        policyHistory);
   }
 
   ClusterStateSnapshot withRules(
       long newIndex,
-      Map<String, String> newRules,
+      PolicyRevision revision,
       LastChange newChange,
       List<ClusterEvent> newEvents) {
     return new ClusterStateSnapshot(
@@ -192,14 +199,35 @@ public record ClusterStateSnapshot(
         configurationText,
         overrides,
         newIndex,
-        newRules,
+        revision.files(),
         status,
         newEvents,
         fencingRecords,
         newChange,
         nodes,
         statedStops,
-        fileDefaults);
+        fileDefaults,
+        PolicyHistory.of(this).withCurrent(revision));
+  }
+
+  /** Returns a copy with other revisions, of which the last must have the rules of this state. */
+  public ClusterStateSnapshot withPolicyHistory(PolicyHistory newHistory) {
+    return new ClusterStateSnapshot(
+        index,
+        configurationIndex,
+        configurationName,
+        configurationText,
+        overrides,
+        rulesIndex,
+        rules,
+        status,
+        events,
+        fencingRecords,
+        lastChange,
+        nodes,
+        statedStops,
+        fileDefaults,
+        newHistory);
   }
 
   public ClusterStateSnapshot withStatus(
@@ -221,7 +249,8 @@ public record ClusterStateSnapshot(
         lastChange,
         nodes,
         statedStops,
-        fileDefaults);
+        fileDefaults,
+        policyHistory);
   }
 
   /**

@@ -173,13 +173,30 @@ public sealed interface LogEntry {
    * @param files text of each rule file by its path; empty for the built-in rules
    * @param author the operator who changed them
    * @param time in milliseconds since 1970
+   * @param message the reason that the operator gave; null if there is none
+   * @param earlierRevision if not null, the entry only adds this to the {@link PolicyHistory}
    */
   record RulesChange(
       @StoredName("expected") long expectedIndex,
       Map<String, String> files,
       @StoredName("by") String author,
-      @StoredName("at") long time)
-      implements LogEntry {}
+      @StoredName("at") long time,
+      @Nullable String message,
+      @Nullable PolicyRevision earlierRevision)
+      implements LogEntry {
+    /** Creates a change without a message. */
+    public RulesChange(long expectedIndex, Map<String, String> files, String author, long time) {
+      this(expectedIndex, files, author, time, null, null);
+    }
+
+    /**
+     * Creates an entry that keeps the rules. Release 0.7.0 could not read an entry of a new type. It
+     * rejects this one, because no rules have its expected index.
+     */
+    public static RulesChange addingToHistory(PolicyRevision earlier) {
+      return new RulesChange(Long.MAX_VALUE, Map.of(), "", 0, null, earlier);
+    }
+  }
 
   /**
    * Replaces the list of nodes. Members before protocol version 2 cannot read this entry.

@@ -62,6 +62,8 @@ final class ExpectedOutputs {
       node unstandby: nothing to change
       policy apply: all members use these rules
       policy export: Saved
+      policy history: (current)
+      policy rollback: revision
       policy init: drover test --rules
       policy show: The cluster uses
       policy upgrade: rules

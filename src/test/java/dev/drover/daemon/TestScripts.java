@@ -24,7 +24,7 @@ public final class TestScripts {
       """;
 
   /** The same service and device with three nodes. */
-  static final String THREE_NODE_CONFIGURATION =
+  public static final String THREE_NODE_CONFIGURATION =
       TWO_NODE_CONFIGURATION.replace("[a, b]", "[a, b, c]").replace("a,b", "a,b,c");
 
   /** A resource agent whose services are files. */

@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.drover.state.PolicyRevision;
 import dev.drover.format.report.ClusterStatusReport.Part;
 import dev.drover.format.report.SubjectExplanationReport.ReportForm;
 import dev.drover.model.Role;
@@ -124,8 +125,11 @@ class OperatorRequestTest {
               "policy-check-stored {a.drl=rule}",
               new OperatorRequest.CheckStoredRules(Map.of("a.drl", "rule"))),
           entry(
-              "policy-restore {a.drl=rule}",
-              new OperatorRequest.RestoreRules(Map.of("a.drl", "rule"))),
+              "policy-restore {a.drl=rule, expected=3, message=why}",
+              new OperatorRequest.RestoreRules(new ApplyRules(Map.of("a.drl", "rule"), 3, false, "why"))),
+          entry(
+              "policy-restore-revision {a.drl=rule, author=ann, message=why, time=5}",
+              new OperatorRequest.RestoreRevision(new PolicyRevision(Map.of("a.drl", "rule"), "ann", 5L, "why"))),
           entry("policy-apply {expected=3}", new ApplyRules(Map.of(), 3, false)),
           entry("policy-plan {}", new PreviewRules(Map.of(), false)),
           entry("why {subject=web}", new ExplainSubject("web", ReportForm.TEXT)),
@@ -256,6 +260,18 @@ class OperatorRequestTest {
         "policy-apply {a.drl=rule, expected=-1, skip-missing=yes}",
         new ApplyRules(Map.of("a.drl", "rule"), -1, true),
         ApplyRules::read);
+  }
+
+  @Test
+  void argumentThatAnOlderLeaderWouldTakeForAFileHasAVerbOfItsOwn() {
+    assertSent(
+        "policy-apply-with-message {a.drl=rule, expected=-1, message=why}",
+        new ApplyRules(Map.of("a.drl", "rule"), -1, false, "why"),
+        ApplyRules::read);
+    assertSent(
+        "policy-plan-stored {a.drl=rule, stored=yes}",
+        new PreviewRules(Map.of("a.drl", "rule"), false, true),
+        PreviewRules::read);
   }
 
   @Test

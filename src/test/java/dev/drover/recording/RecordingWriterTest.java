@@ -49,7 +49,8 @@ class RecordingWriterTest {
             0,
             List.of(actions),
             actions.length,
-            List.of());
+            List.of(),
+            null);
     writer.write(
         new Recording(
             summary,

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backup",
     description = {
-      "Back up the configuration, overrides, rules and granted tickets of a running cluster as a `.tar.gz` archive of text files.",
+      "Back up the configuration, overrides, rules, revisions of the policy and granted tickets of a running cluster as a `.tar.gz` archive of text files.",
       "Only you can read it, because a configuration may contain passwords."
     },
     footer = "  drover cluster backup validators.tar.gz")

@@ -29,12 +29,13 @@ public final class HistoryReport {
   /** Returns the line that says which member has made a decision, and when. */
   public static String heading(RecordingSummary summary) {
     String transition = summary.transition();
-    return "%s  %s  by %s, %s%s"
+    return "%s  %s  by %s, %s%s%s"
         .formatted(
             summary.id(),
             TIME.format(summary.time()),
             summary.node(),
             summary.decider().label(),
+            summary.revision() == null ? "" : ", policy " + summary.revision(),
             transition == null ? "" : "  " + transition);
   }
 
@@ -69,6 +70,7 @@ public final class HistoryReport {
     json.writeText("node", summary.node());
     json.writeText("decider", DecisionJson.toKebabCase(summary.decider()));
     json.writeText("transition", summary.transition());
+    json.writeText("revision", summary.revision());
     json.writeList(
         "changes",
         summary.changes(),

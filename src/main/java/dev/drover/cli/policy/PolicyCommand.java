@@ -1,5 +1,7 @@
 package dev.drover.cli.policy;
 
+import dev.drover.state.PolicyRevision;
+import dev.drover.state.PolicyHistory;
 import dev.drover.change.ClusterBackup;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
@@ -43,7 +45,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "policy",
     description = "Create a policy of your own rules, and deploy it.",
-    subcommands = {PolicyDiffCommand.class, PolicyInitCommand.class, PolicyUpgradeCommand.class})
+    subcommands = {PolicyDiffCommand.class, PolicyHistoryCommand.class, PolicyInitCommand.class, PolicyRollbackCommand.class, PolicyUpgradeCommand.class})
 public final class PolicyCommand extends CommandWithSubcommands {
   private static final int MAX_FILES = 1000;
 
@@ -54,7 +56,7 @@ public final class PolicyCommand extends CommandWithSubcommands {
         "The command first prints which decisions change, both now and after a node failure.",
         "Every member tests the new rules. If a member rejects them or is unreachable, nothing changes."
       },
-      footer = {"  drover policy apply my-rules", "  drover policy apply --built-in"})
+      footer = {"  drover policy apply my-rules", "  drover policy apply --message 'Prefer fast disks' my-rules", "  drover policy apply --built-in"})
   int apply(
       @Mixin SiteOption site,
       @Option(names = "--built-in", description = "Restore the built-in rules.") boolean shipped,
@@ -90,6 +92,7 @@ public final class PolicyCommand extends CommandWithSubcommands {
               json -> {
                 json.writeBoolean("changed", !isSame);
                 json.writeBoolean("applied", isApplied);
+                json.writeText("revision", PolicyRevision.fingerprintOf(rules.entries()));
               }));
       out.flush();
     }
@@ -111,8 +114,8 @@ public final class PolicyCommand extends CommandWithSubcommands {
       footer = "  drover policy show")
   int show(@Mixin SiteOption site, @Mixin OutputOption output) throws IOException, InputException {
     CommandSender sender = site.createSender();
-    StoredRules rules = fetchRules(sender);
-    return sender.print(output.isJson() ? PolicySummary.toJson(rules) : PolicySummary.of(rules));
+    PolicyRevision revision = PolicyHistory.of(fetchState(sender)).current();
+    return sender.print(output.isJson() ? PolicySummary.toJson(revision) : PolicySummary.of(revision));
   }
 
   @Command(

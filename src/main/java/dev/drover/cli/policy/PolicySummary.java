@@ -1,5 +1,6 @@
 package dev.drover.cli.policy;
 
+import dev.drover.state.PolicyRevision;
 import dev.drover.format.PrintableText;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.rules.migration.MigratedRules;
@@ -20,15 +21,23 @@ final class PolicySummary {
 
   private PolicySummary() {}
 
-  /** Returns the kind and the files of stored rules as JSON. */
-  static String toJson(StoredRules rules) {
+  /** Returns a revision with the kind and the files of its rules as JSON. */
+  static String toJson(PolicyRevision revision) {
+    StoredRules rules = new StoredRules(revision.files()).withoutStamp();
     String ownKind = rules.isPolicy() ? "policy" : "copy";
     return JsonObjectWriter.toDocument(
         FORMAT,
         json -> {
           json.writeText("kind", rules.isBuiltIn() ? "built-in" : ownKind);
+          RevisionReport.writeMembers(json, revision);
           json.writeTexts("files", rules.toFiles());
         });
+  }
+
+  /** Describes the rules that a cluster has stored, and names their revision. */
+  static String of(PolicyRevision revision) {
+    String rules = of(new StoredRules(revision.files()).withoutStamp());
+    return "%s%nRevision %s".formatted(rules.stripTrailing(), RevisionReport.describe(revision));
   }
 
   /** Describes the rules that a cluster has stored. */

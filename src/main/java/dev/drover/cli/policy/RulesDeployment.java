@@ -1,6 +1,5 @@
 package dev.drover.cli.policy;
 
-import dev.drover.change.ClusterStore;
 import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ExitCode;
@@ -9,7 +8,6 @@ import dev.drover.cli.common.RuleWarnings;
 import dev.drover.daemon.rules.RulesTrial;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
-import dev.drover.protocol.OperatorRequest.ApplyRules;
 import dev.drover.protocol.OperatorRequest.PreviewRules;
 import dev.drover.rules.source.StoredRules;
 import java.io.IOException;
@@ -24,11 +22,7 @@ final class RulesDeployment {
   /** Applies the rules whatever other changes came first. */
   private static final long ANY_INDEX = -1;
 
-  @Option(
-      names = "--skip-offline",
-      description =
-          "Continue without unreachable members. A member that cannot load the rules later reports that in `drover status`.")
-  private boolean skipsMissing;
+  @Mixin private RulesCommit commit = new RulesCommit();
 
   @Option(names = "--dry-run", description = "Only print what would change.")
   private boolean isDryRun;
@@ -86,11 +80,8 @@ final class RulesDeployment {
     if (isDryRun) {
       return ExitCode.OK.number();
     }
-    progress.begin("Trying and loading the rules on the members", sender.err());
-    ApplyRules request = new ApplyRules(rules.entries(), expectedIndex, skipsMissing);
-    long index = ClusterStore.requireCommitted(sender.send(request)).index();
-    String members = skipsMissing ? "all reachable members" : "all members";
-    return sender.print(members + " use these rules as of index " + index);
+    progress.begin(RulesCommit.STEP, sender.err());
+    return commit.apply(sender, rules, expectedIndex);
   }
 
   /** Prints which decisions the rules change, unless the leader is too old to know. */

@@ -70,7 +70,8 @@ public final class EditTraining {
             null,
             null,
             null,
-            FileDefaults.ALWAYS);
+            FileDefaults.ALWAYS,
+            null);
     byte[] input = RulesTrial.encodeComparison(present, rules.entries());
     PrintStream ignored = new PrintStream(OutputStream.nullOutputStream());
     return RulesTrialProcess.run(new ByteArrayInputStream(input), ignored, TrainingCluster.MEMBERS)

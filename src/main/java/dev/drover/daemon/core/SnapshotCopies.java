@@ -9,7 +9,8 @@ import java.util.Map;
 public final class SnapshotCopies {
   private SnapshotCopies() {}
 
-  /** Returns a snapshot with these rules and this status, and without events and fencings. */
+  /** Returns a snapshot with these rules and this status, and without events, fencings and
+   * revisions. */
   public static ClusterStateSnapshot withoutHistory(
       ClusterStateSnapshot snapshot, Map<String, String> rules, ReportedClusterStatus status) {
     return new ClusterStateSnapshot(
@@ -26,6 +27,7 @@ public final class SnapshotCopies {
         snapshot.lastChange(),
         snapshot.nodes(),
         snapshot.statedStops(),
-        snapshot.fileDefaults());
+        snapshot.fileDefaults(),
+        null);
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.daemon.metrics;
 
+import dev.drover.state.PolicyRevision;
 import dev.drover.analysis.diagnosis.ClusterProblemFinder;
 import dev.drover.analysis.diagnosis.EligibilityProblems;
 import dev.drover.analysis.diagnosis.ServiceHealth;
@@ -95,6 +96,7 @@ final class ClusterMetrics {
         state.configuration(),
         observation.decision().assessment().management(),
         undecided.get().lastChange());
+    setPolicyRevision(undecided.get().rules());
     setVotesAndLinks(observation);
     setProblems(observation);
     setUnhealthyResources(observation);
@@ -323,6 +325,13 @@ final class ClusterMetrics {
           "When the configuration or the rules were last changed, in seconds since 1970",
           lastChange.time() / 1000.0);
     }
+  }
+
+  private void setPolicyRevision(Map<String, String> rules) {
+    set(
+        "drover_policy_revision",
+        "1 for the revision of the policy that was applied last, as `drover policy history` names it",
+        Map.of(Tags.of("revision", PolicyRevision.fingerprintOf(rules)), 1.0));
   }
 
   private void setVotesAndLinks(ClusterObservation observation) {

@@ -104,7 +104,8 @@ public final class DecisionRecorder implements AutoCloseable {
               0,
               List.of(),
               0,
-              List.of());
+              List.of(),
+              null);
       ClusterState state =
           new ClusterState(Configuration.EMPTY, ClusterStateSnapshot.empty().status());
       RecordingFormat.compress(

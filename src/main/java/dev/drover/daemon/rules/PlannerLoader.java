@@ -118,7 +118,7 @@ public final class PlannerLoader {
   }
 
   private TransitionPlanner loadWithWarnings(Map<String, String> files) {
-    return load(
+    return loadWith(
         files,
         folder ->
             ruleLoader.loadAccepted(
@@ -127,12 +127,12 @@ public final class PlannerLoader {
   }
 
   /**
-   * Loads rules that an operator wants the cluster to accept.
+   * Loads rules as strictly as their origin requires.
    *
    * @throws IllegalArgumentException if the rules are invalid
    */
-  public TransitionPlanner loadNew(Map<String, String> files) {
-    return load(files, ruleLoader::load);
+  public TransitionPlanner load(Map<String, String> files, RulesOrigin origin) {
+    return origin == RulesOrigin.NEW ? loadWith(files, ruleLoader::load) : loadAccepted(files);
   }
 
   /**
@@ -156,7 +156,7 @@ public final class PlannerLoader {
     }
   }
 
-  private TransitionPlanner load(
+  private TransitionPlanner loadWith(
       Map<String, String> files, Function<Path, TransitionPlanner> loader) {
     return files.isEmpty()
         ? loader.apply(shippedRules)
@@ -169,7 +169,7 @@ public final class PlannerLoader {
   }
 
   /**
-   * Tries rules that an operator wants the cluster to accept.
+   * Tries rules before the cluster uses them.
    *
    * @param snapshot the cluster as it is, with the new rules
    * @param state the state that the snapshot describes
@@ -177,23 +177,16 @@ public final class PlannerLoader {
    * @throws IllegalArgumentException if the rules fail to decide
    */
   public void tryRules(
-      ClusterStateSnapshot snapshot, ClusterState state, NodeLossRehearsal losses, Instant now) {
+      ClusterStateSnapshot snapshot,
+      RulesOrigin origin,
+      ClusterState state,
+      NodeLossRehearsal losses,
+      Instant now) {
     List<String> command = ruleLoader.trialCommand();
     if (command.isEmpty()) {
-      RulesTrial.tryDecisions(loadNew(snapshot.rules()), state, losses, now);
+      RulesTrial.tryDecisions(load(snapshot.rules(), origin), state, losses, now);
     } else {
-      RulesTrial.runInNewProcess(command, snapshot, losses);
-    }
-  }
-
-  /** Does the same as {@link #tryRules} for rules that a cluster has accepted before. */
-  public void tryAcceptedRules(
-      ClusterStateSnapshot snapshot, ClusterState state, NodeLossRehearsal losses, Instant now) {
-    List<String> command = ruleLoader.trialCommand();
-    if (command.isEmpty()) {
-      RulesTrial.tryDecisions(loadAccepted(snapshot.rules()), state, losses, now);
-    } else {
-      RulesTrial.runAcceptedInNewProcess(command, snapshot, losses);
+      RulesTrial.runInNewProcess(command, snapshot, origin, losses);
     }
   }
 
@@ -210,13 +203,14 @@ public final class PlannerLoader {
   public RulesChanges compareRules(
       ClusterStateSnapshot snapshot,
       Map<String, String> newRules,
+      RulesOrigin origin,
       ClusterState state,
       NodeLossRehearsal losses,
       Instant now) {
     List<String> command = ruleLoader.trialCommand();
     return command.isEmpty()
-        ? compareHere(snapshot.rules(), newRules, state, losses, now)
-        : RulesTrial.compareInNewProcess(command, snapshot, newRules, losses);
+        ? compareHere(snapshot.rules(), newRules, origin, state, losses, now)
+        : RulesTrial.compareInNewProcess(command, snapshot, newRules, origin, losses);
   }
 
   /** Returns whether rules have checks of their own, which run in a separate process. */
@@ -234,10 +228,11 @@ public final class PlannerLoader {
   RulesChanges compareHere(
       Map<String, String> presentRules,
       Map<String, String> newRules,
+      RulesOrigin origin,
       ClusterState state,
       NodeLossRehearsal losses,
       Instant now) {
-    TransitionPlanner proposed = loadNew(newRules);
+    TransitionPlanner proposed = load(newRules, origin);
     if (!newRules.isEmpty()) {
       RulesTrial.tryChecks(proposed, state, now);
     }
@@ -245,12 +240,7 @@ public final class PlannerLoader {
         new PresentRules(
             () -> presentRules.equals(newRules) ? proposed : loadAccepted(presentRules));
     RulesChanges changes = RulesComparison.compare(present, proposed, state, losses, now);
-    return present.failure == null
-        ? changes
-        : new RulesChanges(
-            "The current rules fail, so these are compared with the built-in rules: %s%n%s"
-                .formatted(present.failure, changes.text()),
-            changes.isHarmful());
+    return present.failure == null ? changes : changes.afterFailure(present.failure);
   }
 
   /**

@@ -41,7 +41,15 @@ public final class RulesComparison {
    * @param isHarmful whether a service would stop or lose its promoted role, or a node would be
    *     fenced, or no longer be fenced, or be fenced by a device that does not exist
    */
-  public record RulesChanges(String text, boolean isHarmful) {}
+  public record RulesChanges(String text, boolean isHarmful) {
+    /** Adds why the built-in rules have taken the place of the current ones. */
+    public RulesChanges afterFailure(String failure) {
+      return new RulesChanges(
+          "The current rules fail, so these are compared with the built-in rules: %s%n%s"
+              .formatted(failure, text),
+          isHarmful);
+    }
+  }
 
   private static final String NOW = "now";
 

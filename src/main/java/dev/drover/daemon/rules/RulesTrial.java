@@ -79,16 +79,19 @@ public final class RulesTrial {
    * @throws IllegalArgumentException if the rules fail
    */
   static void runInNewProcess(
-      List<String> command, ClusterStateSnapshot snapshot, NodeLossRehearsal losses) {
-    runSuccessfully(command, MessageCodec.encode(snapshot), losses.toArguments());
+      List<String> command,
+      ClusterStateSnapshot snapshot,
+      RulesOrigin origin,
+      NodeLossRehearsal losses) {
+    runSuccessfully(command, MessageCodec.encode(snapshot), toArguments(origin, losses));
   }
 
-  /** Does the same as {@link #runInNewProcess} for rules that a cluster has accepted before. */
-  static void runAcceptedInNewProcess(
-      List<String> command, ClusterStateSnapshot snapshot, NodeLossRehearsal losses) {
-    List<String> arguments = new ArrayList<>(List.of(ACCEPTED_BEFORE));
-    arguments.addAll(losses.toArguments());
-    runSuccessfully(command, MessageCodec.encode(snapshot), arguments);
+  private static List<String> toArguments(RulesOrigin origin, NodeLossRehearsal losses) {
+    List<String> arguments = new ArrayList<>(losses.toArguments());
+    if (origin == RulesOrigin.STORED) {
+      arguments.add(0, ACCEPTED_BEFORE);
+    }
+    return arguments;
   }
 
   /**
@@ -114,9 +117,10 @@ public final class RulesTrial {
       List<String> command,
       ClusterStateSnapshot snapshot,
       Map<String, String> newRules,
+      RulesOrigin origin,
       NodeLossRehearsal losses) {
     TimeLimitedProgram.Result result =
-        run(command, encodeComparison(snapshot, newRules), losses.toArguments());
+        run(command, encodeComparison(snapshot, newRules), toArguments(origin, losses));
     if (result.exitCode() != ACCEPTED && result.exitCode() != HARMFUL) {
       throw new IllegalArgumentException(reason(result));
     }
@@ -200,19 +204,17 @@ public final class RulesTrial {
       ClusterStateSnapshot first = readSnapshot(snapshots.get(0));
       ClusterState state = readState(first);
       Instant now = Instant.now();
-      if (arguments.indexOf(ACCEPTED_BEFORE) == 0) {
-        NodeLossRehearsal losses = NodeLossRehearsal.parse(arguments.subList(1, arguments.size()));
-        tryDecisions(loader.loadAccepted(first.rules()), state, losses, now);
-        return ACCEPTED;
-      }
-      NodeLossRehearsal losses = NodeLossRehearsal.parse(arguments);
+      boolean isStored = arguments.indexOf(ACCEPTED_BEFORE) == 0;
+      RulesOrigin origin = isStored ? RulesOrigin.STORED : RulesOrigin.NEW;
+      NodeLossRehearsal losses =
+          NodeLossRehearsal.parse(arguments.subList(isStored ? 1 : 0, arguments.size()));
       if (snapshots.size() == 1) {
-        tryDecisions(loader.loadNew(first.rules()), state, losses, now);
+        tryDecisions(loader.load(first.rules(), origin), state, losses, now);
         return ACCEPTED;
       }
       RulesChanges changes =
           loader.compareHere(
-              first.rules(), readSnapshot(snapshots.get(1)).rules(), state, losses, now);
+              first.rules(), readSnapshot(snapshots.get(1)).rules(), origin, state, losses, now);
       out.println(changes.text());
       return changes.isHarmful() ? HARMFUL : ACCEPTED;
     } catch (IOException | RuntimeException error) {

@@ -2,6 +2,7 @@ package dev.drover.cli.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.cli.OlderLeader;
 import dev.drover.change.ClusterBackup;
 import dev.drover.change.Polling;
 import dev.drover.cli.Drover;
@@ -215,35 +216,6 @@ class RestoreOfStoredDataTest {
       "cluster", "restore", backup.toString(), "--site=" + folder.resolve("ann.yaml")
     };
     return Drover.run(new OlderLeader(cluster.access()), out, out, words) + "\n" + text;
-  }
-
-  /** Answers the verbs that 0.7.0 lacks as that release does. */
-  private record OlderLeader(ClusterAccess cluster) implements ClusterAccess {
-    private static final Set<String> NEW_VERBS = Set.of("policy-check-stored", "policy-restore");
-
-    @Override
-    public Channel connect(SiteConfiguration site) throws IOException {
-      Channel channel = cluster.connect(site);
-      return new Channel() {
-        @Override
-        public CommandResponse send(String verb, Map<String, String> arguments, Duration timeout)
-            throws IOException {
-          return NEW_VERBS.contains(verb)
-              ? CommandResponse.unknown(verb)
-              : channel.send(verb, arguments, timeout);
-        }
-
-        @Override
-        public void close() {
-          channel.close();
-        }
-      };
-    }
-
-    @Override
-    public Polling.Timer timer() {
-      return cluster.timer();
-    }
   }
 
   /** Compiles own rules as a real daemon does, but in this process, and each of them only once. */

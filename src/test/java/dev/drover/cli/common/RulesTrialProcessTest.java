@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.daemon.rules.RulesOrigin;
 import dev.drover.cli.common.SchedulerLoader.TransitionPlannerLoader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.core.DaemonLogger;
@@ -141,6 +142,7 @@ class RulesTrialProcessTest {
     return loader.compareRules(
         empty,
         Map.of(),
+        RulesOrigin.NEW,
         RulesTrial.readState(empty),
         new NodeLossRehearsal(List.of("a"), List.of()),
         Instant.EPOCH);

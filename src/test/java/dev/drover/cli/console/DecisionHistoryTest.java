@@ -28,7 +28,8 @@ class DecisionHistoryTest {
         changes.length,
         List.of(),
         0,
-        List.of());
+        List.of(),
+        null);
   }
 
   private static Series series(int count, int firstSecond, int lastSecond) {

@@ -228,6 +228,7 @@ final class SampleMetrics implements AutoCloseable {
                 state,
                 scheduler::decideWithAgentCalls,
                 new LastChange("ann", NOW.toEpochMilli()),
+                Map.of(),
                 readiness(),
                 decision ->
                     new ClusterObservation(

@@ -1,5 +1,8 @@
 package dev.drover.daemon.command.changes;
 
+import dev.drover.state.ClusterStateSnapshot;
+import dev.drover.daemon.rules.RulesOrigin;
+import dev.drover.protocol.OperatorRequest.RestoreRevision;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.LogEntryAppender;
@@ -30,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -41,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  * event loop only.
  */
 public final class RulesUpdateHandler {
+  private static final String SKIP_HINT =
+      "use `--skip-offline` to apply them anyway; a member that cannot load them later reports that in `drover status`";
 
   private final NodeContext context;
   private final ReplicatedState replicatedState;
@@ -80,11 +84,17 @@ public final class RulesUpdateHandler {
   public void preview(PreviewRules command, LeaderCommandContext request) {
     ReplicatedState.View view = replicatedState.current();
     Instant now = context.clock().instant();
+    RulesOrigin origin = command.isStored() ? RulesOrigin.STORED : RulesOrigin.NEW;
+    // Rules that fail could use up the time or memory of the trial, and so prevent a rollback.
+    String failure = command.isStored() ? rules.problem() : null;
+    ClusterStateSnapshot present =
+        failure == null ? view.snapshot() : RulesTrial.withRules(view.snapshot(), Map.of());
     startOnOwnThread(
         () -> {
-          RulesChanges changes =
+          RulesChanges compared =
               plannerLoader.compareRules(
-                  view.snapshot(), command.files(), view.state(), rehearsal(), now);
+                  present, command.files(), origin, view.state(), rehearsal(), now);
+          RulesChanges changes = failure == null ? compared : compared.afterFailure(failure);
           CommandResponse response =
               changes.isHarmful() && !command.isForced()
                   ? CommandResponse.rejected(
@@ -106,37 +116,42 @@ public final class RulesUpdateHandler {
 
   /** Changes the rules once every member has compiled them. */
   public void apply(ApplyRules command, LeaderCommandContext request) {
-    String hint =
-        "use `--skip-offline` to apply them anyway; a member that cannot load them later reports that in `drover status`";
-    if (areMembersReady(command.skipsMissingMembers(), hint, request)) {
+    if (areMembersReady(command.skipsMissingMembers(), SKIP_HINT, request)) {
       compileOnMembers(
-          member -> new CompileRules(command.files()),
-          request,
-          () -> append(command.files(), command.expectedIndex(), request));
+          member -> new CompileRules(command.files()), request, () -> append(command, request));
     }
   }
 
   /** Responds whether every member can use the rules of a backup, and changes nothing. */
   public void check(CheckStoredRules command, LeaderCommandContext request) {
-    compileStoredOnMembers(command.files(), request, () -> request.respondOk(""));
+    if (areMembersReady(false, "start it, or remove it from the cluster", request)) {
+      compileStoredOnMembers(command.files(), request, () -> request.respondOk(""));
+    }
   }
 
-  /** Stores the rules of a backup as they are, so that every release reads what it would have. */
+  /** Stores earlier rules as they are, so that every release reads what it would have. */
   public void restore(RestoreRules command, LeaderCommandContext request) {
-    compileStoredOnMembers(command.files(), request, () -> append(command.files(), -1, request));
+    ApplyRules change = command.change();
+    if (areMembersReady(change.skipsMissingMembers(), SKIP_HINT, request)) {
+      compileStoredOnMembers(change.files(), request, () -> append(change, request));
+    }
+  }
+
+  /** Adds a revision to the history. Its rules are only checked if a rollback applies them. */
+  public void restoreRevision(RestoreRevision command, LeaderCommandContext request) {
+    logEntryAppender.append(
+        LogEntry.RulesChange.addingToHistory(command.revision()), request.respond());
   }
 
   private void compileStoredOnMembers(
       Map<String, String> files, LeaderCommandContext request, Runnable onCompiled) {
-    if (areMembersReady(false, "start it, or remove it from the cluster", request)) {
-      compileOnMembers(
-          member ->
-              protocolVersions.hasReportedOlder(member, Capability.STORED_RULES)
-                  ? new CompileRules(files)
-                  : new CompileStoredRules(files),
-          request,
-          onCompiled);
-    }
+    compileOnMembers(
+        member ->
+            protocolVersions.hasReportedOlder(member, Capability.STORED_RULES)
+                ? new CompileRules(files)
+                : new CompileStoredRules(files),
+        request,
+        onCompiled);
   }
 
   /**
@@ -191,10 +206,15 @@ public final class RulesUpdateHandler {
     }
   }
 
-  private void append(Map<String, String> files, long expectedIndex, LeaderCommandContext request) {
+  private void append(ApplyRules change, LeaderCommandContext request) {
     logEntryAppender.append(
         new LogEntry.RulesChange(
-            expectedIndex, files, request.requestedBy(), context.currentTimeMillis()),
+            change.expectedIndex(),
+            change.files(),
+            request.requestedBy(),
+            context.currentTimeMillis(),
+            change.message(),
+            null),
         request.respond());
   }
 
@@ -203,55 +223,30 @@ public final class RulesUpdateHandler {
    *
    * @param onFinished receives the problem on the event loop; null if the rules are valid
    */
-  public void compile(Map<String, String> files, Consumer<@Nullable String> onFinished) {
+  public void compile(
+      Map<String, String> files, RulesOrigin origin, Consumer<@Nullable String> onFinished) {
     Instant now = context.clock().instant();
     ReplicatedState.View view = replicatedState.current();
     // A preview has time for fewer worker nodes than a trial.
     boolean wasTried =
         previewed.includes(files, view.snapshot()) && context.site().workerNodes().isEmpty();
-    loadAndKeep(
-        files,
-        () -> {
-          if (!wasTried) {
-            plannerLoader.tryRules(
-                RulesTrial.withRules(view.snapshot(), files), view.state(), rehearsal(), now);
-          }
-          return plannerLoader.loadNew(files);
-        },
-        rules::keepCompiled,
-        onFinished);
-  }
-
-  /** Does the same as {@link #compile} for rules that a cluster has accepted before. */
-  public void compileStored(Map<String, String> files, Consumer<@Nullable String> onFinished) {
-    Instant now = context.clock().instant();
-    ReplicatedState.View view = replicatedState.current();
-    loadAndKeep(
-        files,
-        () -> {
-          plannerLoader.tryAcceptedRules(
-              RulesTrial.withRules(view.snapshot(), files), view.state(), rehearsal(), now);
-          return plannerLoader.loadAccepted(files);
-        },
-        rules::keepRestorable,
-        onFinished);
-  }
-
-  private void loadAndKeep(
-      Map<String, String> files,
-      Supplier<TransitionPlanner> load,
-      BiConsumer<Map<String, String>, TransitionPlanner> keep,
-      Consumer<@Nullable String> onFinished) {
-    Instant now = context.clock().instant();
-    ReplicatedState.View view = replicatedState.current();
     startOnOwnThread(
         () -> {
-          TransitionPlanner planner = files.isEmpty() ? rules.builtInPlanner() : load.get();
+          if (!wasTried && !files.isEmpty()) {
+            plannerLoader.tryRules(
+                RulesTrial.withRules(view.snapshot(), files), origin, view.state(), rehearsal(), now);
+          }
+          TransitionPlanner planner =
+              files.isEmpty() ? rules.builtInPlanner() : plannerLoader.load(files, origin);
           if (MigrationHandler.isDisregarded(planner, view.state(), now)) {
             throw new IllegalArgumentException(MigrationHandler.DISREGARDED);
           }
           return () -> {
-            keep.accept(files, planner);
+            if (origin == RulesOrigin.NEW) {
+              rules.keepCompiled(files, planner);
+            } else {
+              rules.keepRestorable(files, planner);
+            }
             onFinished.accept(null);
           };
         },

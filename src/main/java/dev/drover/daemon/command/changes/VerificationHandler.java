@@ -245,7 +245,8 @@ public final class VerificationHandler {
             null,
             stored.snapshot().nodes(),
             null,
-            state.configuration().fileDefaults()),
+            state.configuration().fileDefaults(),
+            null),
         runsOwnChecks);
   }
 

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.reports;
 
+import dev.drover.state.PolicyHistory;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.core.ReplicatedState;
@@ -39,7 +40,8 @@ public final class StateExporter {
             snapshot,
             snapshot.rules(),
             new ReportedClusterStatus(
-                status.quorate(), status.leader(), null, List.of(), status.tickets()));
+                status.quorate(), status.leader(), null, List.of(), status.tickets()))
+            .withPolicyHistory(PolicyHistory.of(snapshot));
     request.respondOk(new String(MessageCodec.encode(exported), StandardCharsets.UTF_8));
   }
 

@@ -1,5 +1,8 @@
 package dev.drover.daemon.command.routing;
 
+import dev.drover.daemon.rules.RulesOrigin;
+import dev.drover.protocol.MemberRequest.ShowPolicyHistory;
+import dev.drover.daemon.command.changes.PolicyHistoryRepair;
 import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
@@ -100,6 +103,7 @@ final class CommandHandlers {
   final SwitchoverHandler switchovers;
   final RestartHandler restarts;
   final RulesUpdateHandler rulesUpdate;
+  private final PolicyHistoryRepair policyHistory;
   private final ClusterRules clusterRules;
   final CleanupHandler cleanup;
   final CheckTrialHandler checkTrials;
@@ -225,6 +229,8 @@ final class CommandHandlers {
             replicatedState,
             reachableNodes);
     agentCatalogue = new AgentCatalogueHandler(survey);
+    policyHistory = new PolicyHistoryRepair(dependencies, appender);
+    policyHistory.start();
     new FileDefaultsStarter(context, stored, () -> leadership.activeLeader() != null).start();
     new EndedOverrideRemover(
             context,
@@ -254,9 +260,11 @@ final class CommandHandlers {
     } else if (request instanceof ShowOwnState) {
       respond.accept(ownStates.answer());
     } else if (request instanceof CompileRules rules) {
-      rulesUpdate.compile(rules.files(), respondWithProblem(respond));
+      rulesUpdate.compile(rules.files(), RulesOrigin.NEW, respondWithProblem(respond));
     } else if (request instanceof CompileStoredRules rules) {
-      rulesUpdate.compileStored(rules.files(), respondWithProblem(respond));
+      rulesUpdate.compile(rules.files(), RulesOrigin.STORED, respondWithProblem(respond));
+    } else if (request instanceof ShowPolicyHistory question) {
+      respond.accept(policyHistory.answer(question));
     } else if (request instanceof ClientLeft notice) {
       clients.clientLeft(notice);
       respond.accept(CommandResponse.ok(""));

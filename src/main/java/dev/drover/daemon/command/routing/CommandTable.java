@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.routing;
 
+import dev.drover.protocol.OperatorRequest.RestoreRevision;
 import dev.drover.daemon.command.LeaderHandler;
 import dev.drover.daemon.command.RequiredRoles;
 import dev.drover.daemon.command.agents.AgentToolHandler;
@@ -202,6 +203,12 @@ final class CommandTable {
         CheckStoredRules.VERB, ADMINISTER, CheckStoredRules::read, all -> all.rulesUpdate::check);
     onLeader(RestoreRules.VERB, ADMINISTER, RestoreRules::read, all -> all.rulesUpdate::restore);
     onLeader(ApplyRules.VERB, ADMINISTER, ApplyRules::read, all -> all.rulesUpdate::apply);
+    onLeader(
+        ApplyRules.VERB_WITH_MESSAGE, ADMINISTER, ApplyRules::read, all -> all.rulesUpdate::apply);
+    onLeader(
+        PreviewRules.VERB_FOR_STORED, ADMINISTER, PreviewRules::read, all -> all.rulesUpdate::preview);
+    onLeader(
+        RestoreRevision.VERB, ADMINISTER, RestoreRevision::read, all -> all.rulesUpdate::restoreRevision);
     onLeader(ShowState.class, OPERATE, all -> all.exporter::show);
     onLeader(ExportState.class, ADMINISTER, all -> all.exporter::export);
     onLeader(

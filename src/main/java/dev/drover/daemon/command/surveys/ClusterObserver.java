@@ -61,6 +61,7 @@ public final class ClusterObserver {
    *
    * @param planner decides about the state; thread-safe
    * @param lastChange the last change of configuration or rules; null if there was none
+   * @param rules the files that the cluster has stored; empty for the built-in rules
    * @param readiness null unless this member leads
    * @param observe adds a decision about the state
    */
@@ -68,6 +69,7 @@ public final class ClusterObserver {
       ClusterState state,
       TransitionPlanner planner,
       @Nullable LastChange lastChange,
+      Map<String, String> rules,
       @Nullable ClusterReadiness readiness,
       Function<Decision, ClusterObservation> observe) {}
 
@@ -151,6 +153,7 @@ public final class ClusterObserver {
         state,
         dependencies.rules().plannerForReports(),
         replicatedState.current().snapshot().lastChange(),
+        replicatedState.current().snapshot().rules(),
         activeLeader == null ? null : dependencies.readiness().current(),
         observe(state, leader, activeLeader));
   }
