@@ -178,7 +178,7 @@ public final class CommandClient {
         throws IOException {
       ClusterMessage.CommandResponse response =
           local == null
-              ? network().send(verb, arguments, LocalRoute.RESPONSE_TIMEOUT)
+              ? network().send(verb, arguments, LocalRoute.responseTimeout(verb))
               : local.decode();
       NodeList nodes = findLaterNodes(site, response);
       if (nodes != null) {

@@ -1,5 +1,6 @@
 package dev.drover.client;
 
+import dev.drover.protocol.TrialTime;
 import dev.drover.protocol.socket.CommandSocket;
 import dev.drover.protocol.socket.CommandSocket.EncodedResponse;
 import java.io.IOException;
@@ -11,8 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The socket of the daemon on this machine, and the files of the operator who uses it. */
 public record LocalRoute(CommandSocket socket, Path certificate, Path key) {
-  /** How long an operator waits for a response, on this route or over the network. */
-  static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(70);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(70);
+
+  /** Returns how long an operator waits for a response, on this route or over the network. */
+  static Duration responseTimeout(String verb) {
+    return TrialTime.extend(RESPONSE_TIMEOUT, verb);
+  }
 
   /** Returns whether this user may read the operator's files. If not, the route is not used. */
   public boolean hasCredentials() {
@@ -27,6 +32,6 @@ public record LocalRoute(CommandSocket socket, Path certificate, Path key) {
    */
   public @Nullable EncodedResponse send(String verb, Map<String, String> arguments)
       throws IOException {
-    return socket.send(certificate, verb, arguments, RESPONSE_TIMEOUT);
+    return socket.send(certificate, verb, arguments, responseTimeout(verb));
   }
 }

@@ -165,8 +165,10 @@ public sealed interface MemberRequest {
   }
 
   /** Asks a member whether it can compile some rules, given by the names of their files. */
-  @Verb("member-check-policy")
+  @Verb(CompileRules.VERB)
   record CompileRules(Map<String, String> files) implements MemberRequest {
+    static final String VERB = "member-check-policy";
+
     @Override
     public Map<String, String> arguments() {
       return files;
@@ -174,8 +176,10 @@ public sealed interface MemberRequest {
   }
 
   /** Asks the same for rules that a cluster has accepted before, such as those of a backup. */
-  @Verb("member-check-stored-policy")
+  @Verb(CompileStoredRules.VERB)
   record CompileStoredRules(Map<String, String> files) implements MemberRequest {
+    static final String VERB = "member-check-stored-policy";
+
     @Override
     public Map<String, String> arguments() {
       return files;
@@ -203,7 +207,7 @@ public sealed interface MemberRequest {
   @Verb("member-own-state")
   record ShowOwnState() implements MemberRequest {}
 
-  /** Tells the leader that nobody waits any more for a command that a member has forwarded. */
+  /** Tells the receiver that nobody waits any more for a request that a member has sent. */
   @Verb("member-client-left")
   record ClientLeft(String member, long requestId) implements MemberRequest {
     @Override

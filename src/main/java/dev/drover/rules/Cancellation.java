@@ -40,7 +40,8 @@ public final class Cancellation {
     return () -> runUntil(mustEnd, task);
   }
 
-  static boolean isRequested() {
+  /** Returns whether the work of this thread must end. */
+  public static boolean isRequested() {
     return CONDITION.get().getAsBoolean();
   }
 }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** The process in which a daemon tests new rules before the cluster uses them. */
 public final class RulesTrialProcess {
-  private static final String HEAP_LIMIT = "-Xmx384m";
+  private static final String HEAP_LIMIT = "-Xmx" + RulesTrial.MAX_HEAP_MB + "m";
 
   private static final List<Path> NICE_PROGRAMS =
       List.of(Path.of("/usr/bin/nice"), Path.of("/bin/nice"));

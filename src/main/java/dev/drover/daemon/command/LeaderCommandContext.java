@@ -8,7 +8,6 @@ import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -25,7 +24,7 @@ public record LeaderCommandContext(
     String requestedBy,
     Consumer<CommandResponse> respond,
     Supplier<Optional<CommandResponse>> basisCheck,
-    Future<?> disconnection) {
+    CompletableFuture<Void> disconnection) {
 
   /** Creates the context of a command that relies on no forecast, and makes none. */
   public LeaderCommandContext(

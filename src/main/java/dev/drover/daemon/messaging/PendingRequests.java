@@ -1,5 +1,7 @@
 package dev.drover.daemon.messaging;
 
+import dev.drover.protocol.MemberRequest.ClientLeft;
+import dev.drover.protocol.TrialTime;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
@@ -53,7 +55,7 @@ public final class PendingRequests {
     long number = ++lastNumber;
     pending.put(number, new PendingRequest(node, request.command(), response));
     loop.schedule(
-        timeout, () -> fail(number, "did not respond; it may have carried out the command"));
+        TrialTime.extend(timeout, request.command()), () -> fail(number, "did not respond; it may have carried out the command"));
     if (!messageSender.send(
         node,
         new ClusterMessage.CommandRequest(
@@ -67,9 +69,16 @@ public final class PendingRequests {
     return number;
   }
 
-  /** Stops waiting for the response to a request, and returns whether it was still pending. */
-  public boolean forget(long number) {
-    return pending.remove(number) != null;
+  /**
+   * Stops waiting for a response, and tells the receiver of the request that it need not finish. A
+   * member of 0.7.0 does not know that notice, and finishes anyway.
+   *
+   * @param sender the name of this node
+   */
+  public void withdraw(String sender, String receiver, long number) {
+    if (pending.remove(number) != null) {
+      send(receiver, new ClientLeft(sender, number).sentFor(sender), response -> {});
+    }
   }
 
   private void fail(long number, String problem) {

@@ -28,6 +28,9 @@ public final class IsolatedChecks {
 
   static final int MAX_STATES = 2;
 
+  /** The maximum size of the findings for one state, in bytes. */
+  static final int MAX_RESULT_SIZE = 4 << 20;
+
   record Request(ClusterStateSnapshot snapshot, long time, List<EncodedFact> facts) {}
 
   record EncodedFact(String type, byte[] json) {}
@@ -87,7 +90,7 @@ public final class IsolatedChecks {
   private synchronized List<Result> results() {
     if (results == null) {
       List<String> lines =
-          RulesTrial.runSuccessfully(command, encodeRequests(), ARGUMENTS).lines().toList();
+          runProcess().lines().toList();
       if (lines.size() < subjects.size()) {
         throw new IllegalArgumentException("the process of the checks gave no result");
       }
@@ -99,6 +102,15 @@ public final class IsolatedChecks {
               .toList();
     }
     return results;
+  }
+
+  /** A check that has used up its time or memory counts as one that fails. */
+  private String runProcess() {
+    try {
+      return new TrialRunner(command).run(ARGUMENTS, encodeRequests()).output();
+    } catch (TrialAbortedException aborted) {
+      throw new IllegalArgumentException(aborted.getMessage(), aborted);
+    }
   }
 
   private static Result decodeResult(String line) {
@@ -154,10 +166,10 @@ public final class IsolatedChecks {
             .checks()
             .run(facts);
     byte[] json = MessageCodec.toJson(result);
-    if (json.length > RulesTrial.MAX_RESULT_SIZE) {
+    if (json.length > MAX_RESULT_SIZE) {
       throw new IllegalArgumentException(
           "its %d findings take more than %d MB"
-              .formatted(result.findings().size(), RulesTrial.MAX_RESULT_SIZE >> 20));
+              .formatted(result.findings().size(), MAX_RESULT_SIZE >> 20));
     }
     return new String(json, UTF_8);
   }

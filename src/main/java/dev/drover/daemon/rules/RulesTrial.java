@@ -1,5 +1,6 @@
 package dev.drover.daemon.rules;
 
+import java.util.Optional;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.core.SnapshotCopies;
@@ -31,28 +32,13 @@ import java.util.Map;
  * take too much time or memory.
  */
 public final class RulesTrial {
-  /** Less than the minute that a member has to check rules. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(50);
+  /** The limit for the heap of the process. */
+  public static final int MAX_HEAP_MB = 384;
 
-  private static final Duration MAX_PROCESSOR_TIME = TIMEOUT.multipliedBy(2);
-
-  /** The maximum size of the findings of {@link IsolatedChecks} for one state, in bytes. */
-  static final int MAX_RESULT_SIZE = 4 << 20;
-
-  /** The maximum length of an output that is shown to people. */
-  private static final int MAX_TEXT_LENGTH = 64 << 10;
+  private static final Duration PARENT_POLL_INTERVAL = Duration.ofSeconds(1);
 
   /** Precedes the other arguments of the process if a cluster has accepted the rules before. */
   private static final String ACCEPTED_BEFORE = "--accepted-before";
-
-  private static final int ACCEPTED = 0;
-  private static final int FAILED = 1;
-
-  /** The exit code if the new rules work, but stop a service or fence a node. */
-  private static final int HARMFUL = 3;
-
-  /** The exit code after SIGKILL, with which the kernel frees memory. */
-  private static final int KILLED = 137;
 
   private RulesTrial() {}
 
@@ -77,13 +63,14 @@ public final class RulesTrial {
    * @param command starts the process, which calls {@link #runAsProcess}
    * @param snapshot the cluster as it is, with the new rules
    * @throws IllegalArgumentException if the rules fail
+   * @throws TrialAbortedException if the process lacks time or memory
    */
   static void runInNewProcess(
       List<String> command,
       ClusterStateSnapshot snapshot,
       RulesOrigin origin,
       NodeLossRehearsal losses) {
-    runSuccessfully(command, MessageCodec.encode(snapshot), toArguments(origin, losses));
+    new TrialRunner(command).run(toArguments(origin, losses), MessageCodec.encode(snapshot));
   }
 
   private static List<String> toArguments(RulesOrigin origin, NodeLossRehearsal losses) {
@@ -95,23 +82,11 @@ public final class RulesTrial {
   }
 
   /**
-   * Runs the process, and returns its output.
-   *
-   * @throws IllegalArgumentException if the rules fail
-   */
-  static String runSuccessfully(List<String> command, byte[] input, List<String> arguments) {
-    TimeLimitedProgram.Result result = run(command, input, arguments);
-    if (result.exitCode() != ACCEPTED) {
-      throw new IllegalArgumentException(reason(result));
-    }
-    return result.output();
-  }
-
-  /**
    * Compares the decisions of rules in another process.
    *
    * @param snapshot the cluster as it is, with its present rules
    * @throws IllegalArgumentException if the new rules fail
+   * @throws TrialAbortedException if the process lacks time or memory
    */
   static RulesChanges compareInNewProcess(
       List<String> command,
@@ -120,11 +95,8 @@ public final class RulesTrial {
       RulesOrigin origin,
       NodeLossRehearsal losses) {
     TimeLimitedProgram.Result result =
-        run(command, encodeComparison(snapshot, newRules), toArguments(origin, losses));
-    if (result.exitCode() != ACCEPTED && result.exitCode() != HARMFUL) {
-      throw new IllegalArgumentException(reason(result));
-    }
-    return new RulesChanges(text(result), result.exitCode() == HARMFUL);
+        new TrialRunner(command).run(toArguments(origin, losses), encodeComparison(snapshot, newRules));
+    return new RulesChanges(TrialRunner.textOf(result), result.exitCode() == TrialRunner.HARMFUL);
   }
 
   /** Returns the input with which {@link #runAsProcess} compares rules with the present ones. */
@@ -143,45 +115,6 @@ public final class RulesTrial {
     return SnapshotCopies.withoutHistory(snapshot, rules, snapshot.status());
   }
 
-  private static TimeLimitedProgram.Result run(
-      List<String> command, byte[] input, List<String> arguments) {
-    List<String> commandLine = new ArrayList<>(DaemonPriority.resetCommand());
-    commandLine.addAll(command);
-    commandLine.addAll(arguments);
-    try {
-      int maxOutput = IsolatedChecks.MAX_STATES * MAX_RESULT_SIZE + MAX_TEXT_LENGTH;
-
-      return TimeLimitedProgram.run(commandLine, input, TIMEOUT, maxOutput);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalArgumentException("the trial of the rules was interrupted", e);
-    }
-  }
-
-  private static String reason(TimeLimitedProgram.Result result) {
-    if (!result.hasExited()) {
-      return timeoutMessage();
-    }
-    if (result.exitCode() == KILLED) {
-      return "the process that tries the rules was killed, probably for lack of memory%nhint: a trial needs about 250 MB beside the daemon; free some memory on this machine, and retry"
-          .formatted();
-    }
-    return result.output().isEmpty()
-        ? "the rules were tried in a process that exited with " + result.exitCode()
-        : text(result);
-  }
-
-  private static String text(TimeLimitedProgram.Result result) {
-    return result.output().substring(0, Math.min(result.output().length(), MAX_TEXT_LENGTH));
-  }
-
-  private static String timeoutMessage() {
-    return "the rules did not decide within %d s%nhint: check for a rule that joins facts with no field in common, or retry when this machine is less busy"
-        .formatted(TIMEOUT.toSeconds());
-  }
-
   /**
    * Tries the rules of a snapshot; called in the separate process.
    *
@@ -197,7 +130,7 @@ public final class RulesTrial {
     try {
       if (arguments.equals(IsolatedChecks.ARGUMENTS)) {
         out.println(IsolatedChecks.answer(in.readAllBytes(), loader));
-        return ACCEPTED;
+        return TrialRunner.ACCEPTED;
       }
       List<String> snapshots =
           new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
@@ -210,19 +143,21 @@ public final class RulesTrial {
           NodeLossRehearsal.parse(arguments.subList(isStored ? 1 : 0, arguments.size()));
       if (snapshots.size() == 1) {
         tryDecisions(loader.load(first.rules(), origin), state, losses, now);
-        return ACCEPTED;
+        return TrialRunner.ACCEPTED;
       }
       RulesChanges changes =
           loader.compareHere(
               first.rules(), readSnapshot(snapshots.get(1)).rules(), origin, state, losses, now);
       out.println(changes.text());
-      return changes.isHarmful() ? HARMFUL : ACCEPTED;
-    } catch (IOException | RuntimeException error) {
-      out.println(error.getMessage());
-    } catch (StackOverflowError | OutOfMemoryError tooMuch) {
-      out.println("the rules take too much memory: " + tooMuch.getMessage());
+      return changes.isHarmful() ? TrialRunner.HARMFUL : TrialRunner.ACCEPTED;
+    } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError error) {
+      return report(error, out);
     }
-    return FAILED;
+  }
+
+  private static int report(Throwable error, PrintStream out) {
+    out.println(error instanceof StackOverflowError ? "the rules are nested too deeply" : error.getMessage());
+    return RulesWithFallback.hasCause(error, OutOfMemoryError.class) ? TrialRunner.OUT_OF_MEMORY : TrialRunner.INVALID;
   }
 
   public static ClusterState readState(ClusterStateSnapshot snapshot) {
@@ -235,31 +170,28 @@ public final class RulesTrial {
     return MessageCodec.decodeSnapshot(json.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static Duration processorTime() {
-    return ProcessHandle.current().info().totalCpuDuration().orElse(MAX_PROCESSOR_TIME);
-  }
-
   /**
-   * Limits the processor time of this process, in case the daemon that would end it no longer runs.
-   * If memory runs out, the kernel ends this process before the daemon.
+   * Ends this process with its daemon, which enforces the limits of time. If memory runs out, the
+   * kernel ends this process before the daemon.
    */
   public static void limitThisProcess() {
-    DaemonThreads.start(
-        "end",
-        () -> {
-          try {
-            do {
-              Thread.sleep(TIMEOUT.toMillis());
-            } while (processorTime().compareTo(MAX_PROCESSOR_TIME) < 0);
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-          Runtime.getRuntime().halt(1);
-        });
+    DaemonThreads.start("end", RulesTrial::haltWithParent);
     try {
       Files.write(Path.of("/proc/self/oom_score_adj"), "1000".getBytes(StandardCharsets.UTF_8));
     } catch (IOException notLinux) {
       // The kernel has no such setting.
     }
+  }
+
+  private static void haltWithParent() {
+    Optional<ProcessHandle> parent = ProcessHandle.current().parent();
+    try {
+      while (ProcessHandle.current().parent().equals(parent)) {
+        Thread.sleep(PARENT_POLL_INTERVAL.toMillis());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    Runtime.getRuntime().halt(1);
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.executor.process;
 
+import java.util.function.Predicate;
 import dev.drover.format.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,13 +16,14 @@ import java.util.concurrent.TimeUnit;
 public final class TimeLimitedProgram {
   private static final int MAX_OUTPUT_CHARACTERS = 64 * 1024;
   private static final int MAX_CHARACTER_BYTES = 3;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private TimeLimitedProgram() {}
 
   /**
    * The result of a program.
    *
-   * @param hasExited whether the program ended before the timeout
+   * @param hasExited whether the program ended before it was killed
    * @param exitCode −1 if it did not
    * @param output the standard output and standard error, truncated to a limit
    */
@@ -35,11 +37,15 @@ public final class TimeLimitedProgram {
    */
   public static Result run(List<String> command, byte[] input, Duration timeout)
       throws IOException, InterruptedException {
-    return run(command, input, timeout, MAX_OUTPUT_CHARACTERS);
+    return run(command, input, timeout, MAX_OUTPUT_CHARACTERS, process -> false);
   }
 
-  /** Runs a program with another limit for its output. */
-  public static Result run(List<String> command, byte[] input, Duration timeout, int maxCharacters)
+  /**
+   * Runs a program with further limits.
+   *
+   * @param mustEnd is asked several times a second, on this thread, whether to kill the program
+   */
+  public static Result run(List<String> command, byte[] input, Duration timeout, int maxCharacters, Predicate<ProcessHandle> mustEnd)
       throws IOException, InterruptedException {
     Path outputFile = Files.createTempFile("drover-run", ".txt");
     try {
@@ -51,7 +57,7 @@ public final class TimeLimitedProgram {
       try {
         // On another thread, because writing blocks if the program does not read.
         DaemonThreads.start("program-input", () -> writeInput(process, input));
-        boolean hasExited = process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        boolean hasExited = awaitExit(process, timeout, mustEnd);
         String output = readBeginning(outputFile, maxCharacters).strip();
         return new Result(
             hasExited,
@@ -64,6 +70,20 @@ public final class TimeLimitedProgram {
     } finally {
       Files.deleteIfExists(outputFile);
     }
+  }
+
+  private static boolean awaitExit(Process process, Duration timeout, Predicate<ProcessHandle> mustEnd)
+      throws InterruptedException {
+    long end = System.nanoTime() + timeout.toNanos();
+    for (long left = timeout.toNanos(); left > 0; left = end - System.nanoTime()) {
+      if (process.waitFor(Math.min(left, POLL_INTERVAL.toNanos()), TimeUnit.NANOSECONDS)) {
+        return true;
+      }
+      if (mustEnd.test(process.toHandle())) {
+        return false;
+      }
+    }
+    return false;
   }
 
   /** Reads at least a number of characters, and replaces bytes that are not UTF-8. */

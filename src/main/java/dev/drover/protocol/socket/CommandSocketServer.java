@@ -1,5 +1,6 @@
 package dev.drover.protocol.socket;
 
+import dev.drover.protocol.TrialTime;
 import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
 import dev.drover.protocol.ClusterMessage.CommandRequest;
@@ -140,7 +141,7 @@ public final class CommandSocketServer implements AutoCloseable {
               respond ->
                   handler.handleLocalCommand(
                       operator, certificateTime, command, respond, disconnection),
-              RESPONSE_TIMEOUT,
+              TrialTime.extend(RESPONSE_TIMEOUT, command.command()),
               client::hasLeft);
       if (response == null) {
         disconnection.complete(null);

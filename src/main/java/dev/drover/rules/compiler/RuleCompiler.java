@@ -338,6 +338,8 @@ public final class RuleCompiler {
       build(builder, files);
       builder.getErrors().stream().map(KnowledgeBuilderError::getMessage).forEach(errors::add);
       return errors.isEmpty() ? compileSources(builder, vocabulary, errors) : CompiledRules.NONE;
+    } catch (OutOfMemoryError noMistake) {
+      throw noMistake;
     } catch (Throwable failure) { // some invalid rules end the compiler with an Error
       errors.add(failure.toString());
       return CompiledRules.NONE;

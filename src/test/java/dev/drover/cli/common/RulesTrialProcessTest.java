@@ -67,7 +67,7 @@ class RulesTrialProcessTest {
     rules = AddedRules.withShippedRules();
     TimeLimitedProgram.Result endless = runTrial(rules);
     assertTrue(endless.hasExited(), "it ends in time");
-    assertEquals(1, endless.exitCode(), endless.output());
+    assertEquals(ExitCode.BAD_DATA.number(), endless.exitCode(), endless.output());
     assertTrue(endless.output().contains("1-assess/endless.drl:5"), endless.output());
     assertTrue(
         endless.output().contains("One more failure follows each failure"), endless.output());
@@ -112,12 +112,6 @@ class RulesTrialProcessTest {
 
     assertEquals("2", changes.text().strip());
     assertTrue(changes.isHarmful());
-  }
-
-  @Test
-  void killedTrialIsExplainedByALackOfMemory() {
-    assertThatThrownBy(() -> compareBy("cat >/dev/null; kill -KILL $$"))
-        .hasMessageContaining("probably for lack of memory");
   }
 
   /** Compares rules with a script in the place of the trial. */

@@ -1,5 +1,11 @@
 package dev.drover.daemon.command.changes;
 
+import java.util.stream.Collectors;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Future;
+import dev.drover.rules.Cancellation;
+import dev.drover.daemon.rules.TrialAbortedException;
 import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.daemon.rules.RulesOrigin;
 import dev.drover.protocol.OperatorRequest.RestoreRevision;
@@ -105,7 +111,8 @@ public final class RulesUpdateHandler {
             request.respond(response);
           };
         },
-        problem -> request.respond(CommandResponse.invalid(problem)));
+        request.disconnection(),
+        request.respond());
   }
 
   private Optional<CommandResponse> rejectIfMemberIsTooOld() {
@@ -117,15 +124,14 @@ public final class RulesUpdateHandler {
   /** Changes the rules once every member has compiled them. */
   public void apply(ApplyRules command, LeaderCommandContext request) {
     if (areMembersReady(command.skipsMissingMembers(), SKIP_HINT, request)) {
-      compileOnMembers(
-          member -> new CompileRules(command.files()), request, () -> append(command, request));
+      compileOnMembers(command.files(), RulesOrigin.NEW, request, () -> append(command, request));
     }
   }
 
   /** Responds whether every member can use the rules of a backup, and changes nothing. */
   public void check(CheckStoredRules command, LeaderCommandContext request) {
     if (areMembersReady(false, "start it, or remove it from the cluster", request)) {
-      compileStoredOnMembers(command.files(), request, () -> request.respondOk(""));
+      compileOnMembers(command.files(), RulesOrigin.STORED, request, () -> request.respondOk(""));
     }
   }
 
@@ -133,7 +139,7 @@ public final class RulesUpdateHandler {
   public void restore(RestoreRules command, LeaderCommandContext request) {
     ApplyRules change = command.change();
     if (areMembersReady(change.skipsMissingMembers(), SKIP_HINT, request)) {
-      compileStoredOnMembers(change.files(), request, () -> append(change, request));
+      compileOnMembers(change.files(), RulesOrigin.STORED, request, () -> append(change, request));
     }
   }
 
@@ -141,17 +147,6 @@ public final class RulesUpdateHandler {
   public void restoreRevision(RestoreRevision command, LeaderCommandContext request) {
     logEntryAppender.append(
         LogEntry.RulesChange.addingToHistory(command.revision()), request.respond());
-  }
-
-  private void compileStoredOnMembers(
-      Map<String, String> files, LeaderCommandContext request, Runnable onCompiled) {
-    compileOnMembers(
-        member ->
-            protocolVersions.hasReportedOlder(member, Capability.STORED_RULES)
-                ? new CompileRules(files)
-                : new CompileStoredRules(files),
-        request,
-        onCompiled);
   }
 
   /**
@@ -181,29 +176,53 @@ public final class RulesUpdateHandler {
 
   /** Asks each reachable member, and responds with their problems if there are any. */
   private void compileOnMembers(
-      Function<String, MemberRequest> question, LeaderCommandContext request, Runnable onCompiled) {
+      Map<String, String> files, RulesOrigin origin, LeaderCommandContext request, Runnable onCompiled) {
     List<String> reachableMembers =
         members().stream().filter(reachableNodes.names()::contains).sorted().toList();
-    List<String> problems = new ArrayList<>();
-    int[] outstanding = {reachableMembers.size()};
+    Map<String, CommandResponse> responses = new TreeMap<>();
     for (String member : reachableMembers) {
-      pendingRequests.send(
-          member,
-          question.apply(member).sentFor(request.requestedBy()),
+      Consumer<CommandResponse> collect =
           response -> {
-            if (response.exitCode() != CommandResponse.OK) {
-              problems.add(member + ": " + response.text());
+            responses.put(member, response);
+            if (responses.size() == reachableMembers.size() && !request.disconnection().isDone()) {
+              combineFailures(responses).ifPresentOrElse(request.respond(), onCompiled);
             }
-            if (--outstanding[0] > 0) {
-              return;
-            }
-            if (problems.isEmpty()) {
-              onCompiled.run();
-            } else {
-              request.respond(CommandResponse.invalid(String.join("\n", problems)));
-            }
-          });
+          };
+      if (member.equals(context.node())) {
+        compile(files, origin, request.disconnection(), collect);
+      } else {
+        askToCompile(member, files, origin, request, collect);
+      }
     }
+  }
+
+  private void askToCompile(
+      String member,
+      Map<String, String> files,
+      RulesOrigin origin,
+      LeaderCommandContext request,
+      Consumer<CommandResponse> respond) {
+    boolean isNew =
+        origin == RulesOrigin.NEW || protocolVersions.hasReportedOlder(member, Capability.STORED_RULES);
+    MemberRequest question = isNew ? new CompileRules(files) : new CompileStoredRules(files);
+    long number = pendingRequests.send(member, question.sentFor(request.requestedBy()), respond);
+    context
+        .loop()
+        .whenComplete(request.disconnection(), left -> pendingRequests.withdraw(context.node(), member, number));
+  }
+
+  /** Invalid rules have the lowest exit code, which wins because no retry would help. */
+  private static Optional<CommandResponse> combineFailures(Map<String, CommandResponse> byMember) {
+    Map<String, CommandResponse> failures = new TreeMap<>(byMember);
+    failures.values().removeIf(CommandResponse::succeeded);
+    String text =
+        failures.entrySet().stream()
+            .map(failure -> failure.getKey() + ": " + failure.getValue().text())
+            .collect(Collectors.joining("\n"));
+    return failures.values().stream()
+        .map(CommandResponse::exitCode)
+        .min(Integer::compare)
+        .map(exitCode -> CommandResponse.of(exitCode, text));
   }
 
   private void append(ApplyRules change, LeaderCommandContext request) {
@@ -221,10 +240,11 @@ public final class RulesUpdateHandler {
   /**
    * Tries and compiles rules on a thread of their own.
    *
-   * @param onFinished receives the problem on the event loop; null if the rules are valid
+   * @param disconnection is done once nobody waits for the result, which ends the trial
+   * @param respond receives on the event loop whether the rules can be used
    */
   public void compile(
-      Map<String, String> files, RulesOrigin origin, Consumer<@Nullable String> onFinished) {
+      Map<String, String> files, RulesOrigin origin, Future<?> disconnection, Consumer<CommandResponse> respond) {
     Instant now = context.clock().instant();
     ReplicatedState.View view = replicatedState.current();
     // A preview has time for fewer worker nodes than a trial.
@@ -247,34 +267,47 @@ public final class RulesUpdateHandler {
             } else {
               rules.keepRestorable(files, planner);
             }
-            onFinished.accept(null);
+            respond.accept(CommandResponse.ok(""));
           };
         },
-        onFinished::accept);
+        disconnection,
+        respond);
   }
 
   /**
    * Loads or tries rules on a thread of their own.
    *
    * @param work returns what is done with its result on the event loop
-   * @param onProblem receives the problem on the event loop if the work fails
+   * @param onFailure receives the response on the event loop if the work fails
    */
-  private void startOnOwnThread(Supplier<Runnable> work, Consumer<String> onProblem) {
+  private void startOnOwnThread(
+      Supplier<Runnable> work, Future<?> disconnection, Consumer<CommandResponse> onFailure) {
     context
         .machine()
         .newThread("rules")
         .execute(() -> {
           Runnable next;
           try {
-            next = work.get();
-          } catch (RuntimeException invalid) {
-            next = () -> onProblem.accept(String.valueOf(invalid.getMessage()));
-          } catch (Throwable error) {
-            // For example, rules may be nested too deeply for the compiler's stack.
-            next = () -> onProblem.accept("the compiler exited with " + error);
+            next = Cancellation.runUntil(disconnection::isDone, work);
+          } catch (Throwable failure) {
+            next = () -> onFailure.accept(toResponse(failure));
           }
           context.loop().execute(next);
         });
+  }
+
+  private static CommandResponse toResponse(Throwable failure) {
+    if (failure instanceof TrialAbortedException) {
+      return CommandResponse.of(CommandResponse.TIMED_OUT, failure.getMessage());
+    }
+    if (failure instanceof CancellationException) {
+      return CommandResponse.unavailable("the trial of the rules has ended with its command");
+    }
+    // For example, rules may be nested too deeply for the compiler's stack.
+    return CommandResponse.invalid(
+        failure instanceof RuntimeException
+            ? String.valueOf(failure.getMessage())
+            : "the compiler exited with " + failure);
   }
 
   private NodeLossRehearsal rehearsal() {

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.routing;
 
+import java.util.concurrent.Future;
 import dev.drover.daemon.rules.RulesOrigin;
 import dev.drover.protocol.MemberRequest.ShowPolicyHistory;
 import dev.drover.daemon.command.changes.PolicyHistoryRepair;
@@ -247,7 +248,7 @@ final class CommandHandlers {
         EventFormatter.toResponse(replicatedState.current().snapshot().events(), command));
   }
 
-  void answerMember(CommandRequest command, Consumer<CommandResponse> respond) {
+  void answerMember(CommandRequest command, Consumer<CommandResponse> respond, Future<?> disconnection) {
     MemberRequest request = MemberRequests.read(command);
     if (request instanceof NodeQuestion question) {
       localNode.agentQuestions().handle(question, respond);
@@ -260,9 +261,9 @@ final class CommandHandlers {
     } else if (request instanceof ShowOwnState) {
       respond.accept(ownStates.answer());
     } else if (request instanceof CompileRules rules) {
-      rulesUpdate.compile(rules.files(), RulesOrigin.NEW, respondWithProblem(respond));
+      rulesUpdate.compile(rules.files(), RulesOrigin.NEW, disconnection, respond);
     } else if (request instanceof CompileStoredRules rules) {
-      rulesUpdate.compile(rules.files(), RulesOrigin.STORED, respondWithProblem(respond));
+      rulesUpdate.compile(rules.files(), RulesOrigin.STORED, disconnection, respond);
     } else if (request instanceof ShowPolicyHistory question) {
       respond.accept(policyHistory.answer(question));
     } else if (request instanceof ClientLeft notice) {
@@ -273,11 +274,6 @@ final class CommandHandlers {
     } else {
       respond.accept(CommandResponse.unknown(command.command()));
     }
-  }
-
-  private static Consumer<@Nullable String> respondWithProblem(Consumer<CommandResponse> respond) {
-    return problem ->
-        respond.accept(problem == null ? CommandResponse.ok("") : CommandResponse.invalid(problem));
   }
 
   private void showCondition(Consumer<CommandResponse> respond) {

@@ -253,7 +253,7 @@ public final class CommandRouter {
     CommandTable.Command known = CommandTable.find(command.command());
     ActiveLeader activeLeader = leadershipManager.activeLeader();
     if (known instanceof CommandTable.LocalCommand local) {
-      local.handler().apply(handlers).accept(command, respond);
+      local.handler().apply(handlers).handle(command, respond, disconnection);
     } else if (activeLeader == null || needsNewLog(command)) {
       routeToLeader(command, respond, disconnection, finishedLeaderPolls);
     } else if (known instanceof CommandTable.LeaderCommand forLeader) {
@@ -299,7 +299,7 @@ public final class CommandRouter {
       respond.accept(CommandResponse.unavailable("`" + context.node() + "` is not the leader"));
     } else if (leader != null && !leader.equals(context.node())) {
       long number = forward(leader, command, respond);
-      context.loop().whenComplete(disconnection, left -> withdraw(leader, number));
+      context.loop().whenComplete(disconnection, left -> pendingRequests.withdraw(context.node(), leader, number));
     } else if (command.command().equals(ShowStatus.VERB)) {
       showLastKnownStatus(command, respond);
     } else if (command.command().equals(ExplainSubject.VERB)
@@ -368,14 +368,6 @@ public final class CommandRouter {
       respond.accept(
           CommandResponse.unavailable(
               "this member is not the leader yet\nhint: check `drover status`"));
-    }
-  }
-
-  /** A leader of 0.7.0 rejects the notice, and finishes its preview. */
-  private void withdraw(String leader, long number) {
-    if (pendingRequests.forget(number)) {
-      String node = context.node();
-      pendingRequests.send(leader, new ClientLeft(node, number).sentFor(node), response -> {});
     }
   }
 

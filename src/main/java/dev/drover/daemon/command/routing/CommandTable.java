@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.routing;
 
+import java.util.concurrent.Future;
 import dev.drover.protocol.OperatorRequest.RestoreRevision;
 import dev.drover.daemon.command.LeaderHandler;
 import dev.drover.daemon.command.RequiredRoles;
@@ -91,10 +92,19 @@ final class CommandTable {
       implements Command {}
 
   /** A command that the member carries out which receives it. */
-  record LocalCommand(
-      Permission permission,
-      Function<CommandHandlers, BiConsumer<CommandRequest, Consumer<CommandResponse>>> handler)
+  record LocalCommand(Permission permission, Function<CommandHandlers, LocalHandler> handler)
       implements Command {}
+
+  /** Carries out a {@link LocalCommand}. */
+  @FunctionalInterface
+  interface LocalHandler {
+    /**
+     * Handles a command.
+     *
+     * @param disconnection is done once the sender has left
+     */
+    void handle(CommandRequest command, Consumer<CommandResponse> respond, Future<?> disconnection);
+  }
 
   private static final Permission READ = arguments -> OperatorRole.READ;
   private static final Permission OPERATE = arguments -> OperatorRole.OPERATE;
@@ -221,7 +231,7 @@ final class CommandTable {
     onReceiver(SalvageLog.VERB, ADMINISTER, all -> all.logSalvage::salvage);
     onReceiver(TestDevice.VERB, OPERATE, all -> all::testDevice);
     for (String verb : MemberRequests.verbs()) {
-      onReceiver(verb, ADMINISTER, all -> all::answerMember);
+      COMMANDS.put(verb, new LocalCommand(ADMINISTER, all -> all::answerMember));
     }
   }
 
@@ -251,7 +261,7 @@ final class CommandTable {
       String verb,
       Permission permission,
       Function<CommandHandlers, BiConsumer<CommandRequest, Consumer<CommandResponse>>> handler) {
-    COMMANDS.put(verb, new LocalCommand(permission, handler));
+    COMMANDS.put(verb, new LocalCommand(permission, all -> (command, respond, disconnection) -> handler.apply(all).accept(command, respond)));
   }
 
   /** Returns a command; null if it is unknown here, although a newer leader may know it. */
