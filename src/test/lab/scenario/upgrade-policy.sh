@@ -1,5 +1,6 @@
 # A policy with former names keeps the service off the node that it prefers. All machines are upgraded one by one, without
-# maintenance, and then go back. No resource restarts, and each release uses the policy.
+# maintenance, and then go back. No resource restarts, and each release uses the policy. A second policy is applied beside the
+# members of the last release, and rolled back once all are upgraded.
 # shellcheck shell=bash disable=SC2034,SC2154 source=/dev/null
 from=older
 expect=kept timeout=20 fenceable=''
@@ -26,6 +27,21 @@ end
 DRL
 }
 
+# Has the same effect, in the names of both releases.
+apply_second_policy() {
+  cp -r "$LAB_RUN/policy" "$LAB_RUN/second"
+  sed -i 's/new Weight(\(.*\), Score.MINUS_INFINITY, "the policy")/new AvoidsNode(\1, "the second policy")/' "$LAB_RUN/second/3-score/ban.drl"
+  drover_in "$1" policy apply --message 'during the upgrade' "$LAB_RUN/second" >&2 || complain "\`$1\` cannot apply the second policy"
+}
+
+has_both_revisions() { [ "$(query policy history --output-as=json | grep -c '"revision" : "[0-9a-f]*"')" = 2 ]; }
+
+roll_back() {
+  within 30 has_both_revisions || complain "the history lacks the policy of the last release"
+  change policy rollback
+  [[ $(query policy show --output-as=json) == *'new Weight('* ]] || complain "the rollback has not restored the first policy"
+}
+
 # Rules that cannot be loaded would keep the service in its place too, so only the status tells the difference.
 require_policy_in_use() {
   local machine status
@@ -47,8 +63,10 @@ event() {
   changes_before=$(list_last_changes)
   for machine in $(others "$active") "$active"; do
     restart_with "$DROVER" "$machine"
+    [ -d "$LAB_RUN/second" ] || apply_second_policy "$machine"
     require_policy_in_use "after the upgrade of \`$machine\`"
   done
+  roll_back
   change cluster wait 60s
   go_back
   change cluster wait 60s

@@ -1,6 +1,5 @@
 package dev.drover.change;
 
-import dev.drover.state.PolicyHistory;
 import dev.drover.format.InputException;
 import dev.drover.format.Prose;
 import dev.drover.format.yaml.ProblemCollector;
@@ -17,6 +16,7 @@ import dev.drover.rules.source.StoredRules;
 import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
+import dev.drover.state.PolicyHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;

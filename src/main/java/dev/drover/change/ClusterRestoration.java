@@ -1,7 +1,5 @@
 package dev.drover.change;
 
-import dev.drover.protocol.OperatorRequest.RestoreRevision;
-import dev.drover.state.PolicyRevision;
 import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationChange.Result;
 import dev.drover.change.ConfigurationChange.Target;
@@ -23,9 +21,11 @@ import dev.drover.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.protocol.OperatorRequest.ExportState;
 import dev.drover.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
+import dev.drover.protocol.OperatorRequest.RestoreRevision;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
 import dev.drover.state.EligibilityRecord;
+import dev.drover.state.PolicyRevision;
 import dev.drover.state.StopOption;
 import java.io.IOException;
 import java.time.Duration;

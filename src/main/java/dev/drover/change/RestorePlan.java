@@ -1,9 +1,7 @@
 package dev.drover.change;
 
-import dev.drover.format.Prose;
-import dev.drover.state.PolicyRevision;
-import dev.drover.state.PolicyHistory;
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.RemoteNodes;
@@ -15,6 +13,8 @@ import dev.drover.state.ConfigurationOverride.Overrides;
 import dev.drover.state.EligibilityRecord;
 import dev.drover.state.ListedNodes;
 import dev.drover.state.OperatorRevocation;
+import dev.drover.state.PolicyHistory;
+import dev.drover.state.PolicyRevision;
 import dev.drover.state.StopOption;
 import dev.drover.transport.peer.NodeList;
 import java.io.IOException;

@@ -30,7 +30,10 @@ public enum Capability {
   LONE_START(8),
 
   /** Members keep the revisions of the policy. */
-  POLICY_REVISIONS(8);
+  POLICY_REVISIONS(8),
+
+  /** A member can load the classes of rules that the leader has compiled and tried. */
+  SHARED_TRIAL(8);
 
   /** The oldest release whose nodes and commands are supported. */
   public static final String OLDEST_RELEASE = "0.7.0";

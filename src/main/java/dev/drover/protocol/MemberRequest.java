@@ -6,6 +6,7 @@ import static dev.drover.protocol.MemberRequests.asNames;
 import static dev.drover.protocol.MemberRequests.with;
 
 import dev.drover.protocol.ClusterMessage.CommandRequest;
+import dev.drover.rules.CompiledPolicy;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -164,25 +165,30 @@ public sealed interface MemberRequest {
     }
   }
 
-  /** Asks a member whether it can compile some rules, given by the names of their files. */
+  /**
+   * Asks a member whether it can use some rules, given by the names of their files.
+   *
+   * @param tried the classes that have passed the leader's trial; null for a member of 0.7.0, which
+   *     would take them for a file
+   */
   @Verb(CompileRules.VERB)
-  record CompileRules(Map<String, String> files) implements MemberRequest {
+  record CompileRules(Map<String, String> files, @Nullable CompiledPolicy tried) implements MemberRequest {
     static final String VERB = "member-check-policy";
 
     @Override
     public Map<String, String> arguments() {
-      return files;
+      return MemberRequests.withTried(tried, files);
     }
   }
 
   /** Asks the same for rules that a cluster has accepted before, such as those of a backup. */
   @Verb(CompileStoredRules.VERB)
-  record CompileStoredRules(Map<String, String> files) implements MemberRequest {
+  record CompileStoredRules(Map<String, String> files, @Nullable CompiledPolicy tried) implements MemberRequest {
     static final String VERB = "member-check-stored-policy";
 
     @Override
     public Map<String, String> arguments() {
-      return files;
+      return MemberRequests.withTried(tried, files);
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.drover.protocol;
 
-import dev.drover.protocol.MemberRequest.ShowPolicyHistory;
 import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.MemberRequest.AnnounceExit;
 import dev.drover.protocol.MemberRequest.ClientLeft;
@@ -23,9 +22,11 @@ import dev.drover.protocol.MemberRequest.RecordDeviceTest;
 import dev.drover.protocol.MemberRequest.ShowCondition;
 import dev.drover.protocol.MemberRequest.ShowFollowedLeader;
 import dev.drover.protocol.MemberRequest.ShowOwnState;
+import dev.drover.protocol.MemberRequest.ShowPolicyHistory;
 import dev.drover.protocol.MemberRequest.ShowUptime;
 import dev.drover.protocol.MemberRequest.StopDaemon;
 import dev.drover.protocol.MemberRequest.TryCheck;
+import dev.drover.rules.CompiledPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemberRequests {
   static final String NODE = "#node";
   static final String RESOURCE = "#resource";
+  private static final String TRIED = "#tried";
 
   private static final Map<String, Function<Map<String, String>, MemberRequest>> READERS =
       new TreeMap<>();
@@ -72,8 +74,8 @@ public final class MemberRequests {
                 sent.getOrDefault("member", ""),
                 sent.getOrDefault("device", ""),
                 sent.get("failure")));
-    add(CompileRules.class, sent -> new CompileRules(sent));
-    add(CompileStoredRules.class, sent -> new CompileStoredRules(sent));
+    add(CompileRules.class, sent -> new CompileRules(without(TRIED, sent), triedIn(sent)));
+    add(CompileStoredRules.class, sent -> new CompileStoredRules(without(TRIED, sent), triedIn(sent)));
     add(ShowPolicyHistory.class, sent -> new ShowPolicyHistory(sent.getOrDefault("digest", "")));
     add(ShowCondition.class, sent -> new ShowCondition());
     add(ShowFollowedLeader.class, sent -> new ShowFollowedLeader());
@@ -122,6 +124,15 @@ public final class MemberRequests {
 
   private static String nodeIn(Map<String, String> arguments) {
     return arguments.getOrDefault(NODE, "");
+  }
+
+  static Map<String, String> withTried(@Nullable CompiledPolicy tried, Map<String, String> files) {
+    return tried == null ? files : with(TRIED, tried.toText(), files);
+  }
+
+  private static @Nullable CompiledPolicy triedIn(Map<String, String> arguments) {
+    String text = arguments.get(TRIED);
+    return text == null ? null : CompiledPolicy.parse(text);
   }
 
   static Map<String, String> with(String name, String value, Map<String, String> others) {

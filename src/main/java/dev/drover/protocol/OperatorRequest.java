@@ -2,7 +2,6 @@ package dev.drover.protocol;
 
 import static dev.drover.protocol.CommandArguments.NONE;
 
-import dev.drover.state.PolicyRevision;
 import dev.drover.format.report.ClusterStatusReport.Part;
 import dev.drover.format.report.SubjectExplanationReport.ReportForm;
 import dev.drover.model.Role;
@@ -10,6 +9,7 @@ import dev.drover.model.Score;
 import dev.drover.model.StoredName;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
+import dev.drover.state.PolicyRevision;
 import dev.drover.transport.peer.NodeList;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package dev.drover.recording;
 
-import dev.drover.state.PolicyRevision;
 import dev.drover.controller.MoveCauseFinder;
 import dev.drover.format.report.ChangeSummary;
 import dev.drover.model.config.Secrets;
@@ -10,6 +9,7 @@ import dev.drover.model.plan.PlannedChange.NodeChange;
 import dev.drover.model.plan.PlannedChange.ResourceChange;
 import dev.drover.model.plan.StopReasons;
 import dev.drover.protocol.LeaderToken;
+import dev.drover.state.PolicyRevision;
 import dev.drover.transport.peer.PeerIdentity;
 import java.time.Instant;
 import java.util.Comparator;

@@ -36,8 +36,9 @@ final class IncrementalCompiler {
    *
    * @param factLoader finds the facts that the rules declare
    * @param compiledRules the names of the rules that had to be compiled
+   * @param compilations the classes of all rules that are not precompiled
    */
-  record Result(RuleModelLoader models, ClassLoader factLoader, List<String> compiledRules) {}
+  record Result(RuleModelLoader models, ClassLoader factLoader, List<String> compiledRules, List<CompiledRules> compilations) {}
 
   /**
    * A rule of the directory.
@@ -113,49 +114,78 @@ final class IncrementalCompiler {
       Strictness strictness,
       @Nullable PrecompiledRules packaged,
       @Nullable RuleCache cache) {
-    return new IncrementalCompiler(folder, strictness, packaged, cache).load();
+    return load(folder, strictness, packaged, cache, List.of());
   }
 
-  private Result load() {
+  /**
+   * Does the same, and also uses what another machine has compiled.
+   *
+   * @param received compilations, of which those are ignored that do not fit the rules
+   */
+  static Result load(
+      RuleFolder folder,
+      Strictness strictness,
+      @Nullable PrecompiledRules packaged,
+      @Nullable RuleCache cache,
+      List<CompiledRules> received) {
+    return new IncrementalCompiler(folder, strictness, packaged, cache).load(received);
+  }
+
+  private Result load(List<CompiledRules> received) {
     List<Part> edited = parts.all().stream().filter(part -> !isPrecompiled(part)).toList();
-    List<CompiledRules> cached = List.of();
+    List<CompiledRules> compilations = new ArrayList<>();
     CompiledRules compiled = CompiledRules.NONE;
     if (!edited.isEmpty() || !parts.declarationProblems().isEmpty()) {
       RuleCompiler.checkCount(parts.folder());
       COMPILE_LOCK.lock();
       try {
-        cached =
-            cache == null
-                ? List.of()
-                : cache.findAll(edited.stream().map(this::key).collect(Collectors.toSet()));
-        Set<String> found =
-            cached.stream()
-                .flatMap(entry -> entry.ruleNames().keySet().stream())
-                .collect(Collectors.toSet());
-        compiled = compile(edited.stream().filter(part -> !found.contains(key(part))).toList());
+        if (cache != null) {
+          compilations.addAll(cache.findAll(edited.stream().map(this::key).collect(Collectors.toSet())));
+        }
+        for (CompiledRules other : received) {
+          if (isUsable(other, findMissing(edited, compilations))) {
+            store(other);
+            compilations.add(other);
+          }
+        }
+        List<Part> missing = findMissing(edited, compilations);
+        if (!missing.isEmpty() || !parts.declarationProblems().isEmpty()) {
+          compiled = RuleCompiler.compile(parts, missing, this::key, strictness);
+          store(compiled);
+          compilations.add(compiled);
+        }
       } finally {
         COMPILE_LOCK.unlock();
       }
     }
-    cached.forEach(this::add);
-    add(compiled);
+    compilations.forEach(this::add);
     List<ListedRule> rules = listRules();
     return new Result(
         new MixedRules(rules, packaged, factLoader),
         factLoader,
-        compiled.ruleNames().values().stream().flatMap(List::stream).toList());
+        compiled.ruleNames().values().stream().flatMap(List::stream).toList(),
+        compilations);
   }
 
-  private CompiledRules compile(List<Part> missing) {
-    if (missing.isEmpty() && parts.declarationProblems().isEmpty()) {
-      return CompiledRules.NONE;
-    }
-    CompiledRules compiled = RuleCompiler.compile(parts, missing, this::key, strictness);
+  private List<Part> findMissing(List<Part> edited, List<CompiledRules> compilations) {
+    Set<String> found =
+        compilations.stream()
+            .flatMap(entry -> entry.ruleNames().keySet().stream())
+            .collect(Collectors.toSet());
+    return edited.stream().filter(part -> !found.contains(key(part))).toList();
+  }
+
+  /** Classes from another machine may use no more of Java than those that are compiled here. */
+  private boolean isUsable(CompiledRules received, List<Part> missing) {
+    return missing.stream().map(this::key).anyMatch(received.ruleNames()::containsKey)
+        && RuleCompiler.usesOnlyAllowedClasses(withoutCurrentFacts(received));
+  }
+
+  private void store(CompiledRules compiled) {
     if (cache != null) {
       String keys = String.join(" ", compiled.ruleNames().keySet());
       cache.store(RuleParts.hash(keys.getBytes(StandardCharsets.UTF_8)), compiled);
     }
-    return compiled;
   }
 
   private boolean isPrecompiled(Part part) {
@@ -171,16 +201,22 @@ final class IncrementalCompiler {
   }
 
   /**
-   * Adds the rules of one compilation. It keeps its own class of a fact whose declaration has
+   * Returns the classes of one compilation. It keeps its own class of a fact whose declaration has
    * changed since, for rules that are no longer selected.
    */
-  private void add(CompiledRules compiled) {
+  private Map<String, byte[]> withoutCurrentFacts(CompiledRules compiled) {
     Map<String, byte[]> classes = new HashMap<>(compiled.classes());
     parts
         .declaredFacts()
         .forEach((name, current) ->
             classes.computeIfPresent(
                 name, (same, own) -> Arrays.equals(own, current) ? null : own));
+    return classes;
+  }
+
+  /** Adds the rules of one compilation. */
+  private void add(CompiledRules compiled) {
+    Map<String, byte[]> classes = withoutCurrentFacts(compiled);
     Map<String, Rule> byName =
         RuleModels.load(compiled.modelClasses(), new RuleClassLoader(classes, factLoader)).byName();
     compiled

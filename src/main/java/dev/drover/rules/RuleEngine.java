@@ -1,5 +1,6 @@
 package dev.drover.rules;
 
+import dev.drover.rules.compiler.CompiledRules;
 import dev.drover.rules.compiler.RuleCompiler;
 import dev.drover.rules.compiler.RuleCompiler.Strictness;
 import dev.drover.rules.compiler.RuleConditions;
@@ -71,7 +72,8 @@ public final class RuleEngine {
       ClassLoader factLoader,
       @Nullable RuleCoverage coverage,
       RuleFolder folder,
-      boolean isPackaged) {
+      boolean isPackaged,
+      List<CompiledRules> compilations) {
     Network buildNetwork(Predicate<String> stages) {
       RuleModels rules = models.load(stages);
       try {
@@ -154,7 +156,16 @@ public final class RuleEngine {
   }
 
   public static RuleEngine load(Path rulesDir, @Nullable RuleCache cache) {
-    return RuleDirectory.load(rulesDir, Map.of(), folder -> load(folder, cache, null));
+    return loadReusing(rulesDir, cache, List.of());
+  }
+
+  /** Like {@link #load(Path)}, with the {@link #compilations} of another machine. */
+  public static RuleEngine loadReusing(Path rulesDir, List<CompiledRules> received) {
+    return loadReusing(rulesDir, RuleCache.forCurrentUser(), received);
+  }
+
+  private static RuleEngine loadReusing(Path rulesDir, @Nullable RuleCache cache, List<CompiledRules> received) {
+    return RuleDirectory.load(rulesDir, Map.of(), folder -> load(folder, cache, null, received));
   }
 
   /** Loads the rules of a directory, and records which of them fire. Decisions then take longer. */
@@ -165,14 +176,19 @@ public final class RuleEngine {
 
   private static RuleEngine load(
       RuleFolder folder, @Nullable RuleCache cache, @Nullable RuleCoverage coverage) {
+    return load(folder, cache, coverage, List.of());
+  }
+
+  private static RuleEngine load(
+      RuleFolder folder, @Nullable RuleCache cache, @Nullable RuleCoverage coverage, List<CompiledRules> received) {
     PrecompiledRules packaged = PrecompiledRules.find();
     if (packaged != null && packaged.wereCompiledFrom(folder)) {
       RuleModelLoader models = stages -> RuleModels.precompiled(packaged, stages);
       return new RuleEngine(
-          new Loaded(models, RuleEngine.class.getClassLoader(), coverage, folder, true));
+          new Loaded(models, RuleEngine.class.getClassLoader(), coverage, folder, true, List.of()));
     }
     return fromCompiledRules(
-        IncrementalCompiler.load(folder, Strictness.NEW_RULES, packaged, cache), folder, coverage);
+        IncrementalCompiler.load(folder, Strictness.NEW_RULES, packaged, cache, received), folder, coverage);
   }
 
   /**
@@ -186,15 +202,25 @@ public final class RuleEngine {
     return loadAccepted(rulesDir, RuleCache.forCurrentUser(), warnings);
   }
 
+  /** Like {@link #loadAccepted(Path, Consumer)}, with the {@link #compilations} of another machine. */
+  public static RuleEngine loadAcceptedReusing(Path rulesDir, List<CompiledRules> received, Consumer<RuleProblem> warnings) {
+    return loadAccepted(rulesDir, RuleCache.forCurrentUser(), received, warnings);
+  }
+
   static RuleEngine loadAccepted(
       Path rulesDir, @Nullable RuleCache cache, Consumer<RuleProblem> warnings) {
+    return loadAccepted(rulesDir, cache, List.of(), warnings);
+  }
+
+  private static RuleEngine loadAccepted(
+      Path rulesDir, @Nullable RuleCache cache, List<CompiledRules> received, Consumer<RuleProblem> warnings) {
     try {
-      return load(rulesDir, cache);
+      return loadReusing(rulesDir, cache, received);
     } catch (InvalidRulesException rejected) {
       RuleFolder folder = RuleFolder.readAccepted(rulesDir);
       IncrementalCompiler.Result compiled =
           IncrementalCompiler.load(
-              folder, Strictness.ACCEPTED_RULES, PrecompiledRules.find(), cache);
+              folder, Strictness.ACCEPTED_RULES, PrecompiledRules.find(), cache, received);
       rejected.problems().forEach(warnings);
       return fromCompiledRules(compiled, folder, null);
     }
@@ -225,6 +251,11 @@ public final class RuleEngine {
       catalogue = known;
     }
     return known;
+  }
+
+  /** Returns the classes of the rules that are not precompiled. */
+  public List<CompiledRules> compilations() {
+    return loaded.compilations;
   }
 
   /** Returns whether these are the built-in rules, unchanged. */
@@ -353,7 +384,7 @@ public final class RuleEngine {
 
   static RuleEngine fromCompiledRules(
       IncrementalCompiler.Result rules, RuleFolder folder, @Nullable RuleCoverage coverage) {
-    return new RuleEngine(new Loaded(rules.models(), rules.factLoader(), coverage, folder, false));
+    return new RuleEngine(new Loaded(rules.models(), rules.factLoader(), coverage, folder, false, rules.compilations()));
   }
 
   /**

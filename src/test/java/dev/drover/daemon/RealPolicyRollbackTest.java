@@ -2,8 +2,8 @@ package dev.drover.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.levels.TestLevel;
 import dev.drover.cli.Drover;
+import dev.drover.levels.TestLevel;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteFileWriter;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package dev.drover.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.protocol.ClusterMessage.CommandRequest;
+import dev.drover.rules.CompiledPolicy;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -57,13 +58,20 @@ class MemberRequestTest {
         "member-device-tested",
         Map.of("member", "a", "device", "plug"));
     assertSentAs(
-        new MemberRequest.CompileRules(Map.of("own.drl", "text")),
+        new MemberRequest.CompileRules(Map.of("own.drl", "text"), null),
         "member-check-policy",
         Map.of("own.drl", "text"));
     assertSentAs(
-        new MemberRequest.CompileStoredRules(Map.of("own.drl", "text")),
+        new MemberRequest.CompileStoredRules(Map.of("own.drl", "text"), null),
         "member-check-stored-policy",
         Map.of("own.drl", "text"));
+    assertSentAs(
+        new MemberRequest.CompileRules(
+            Map.of("own.drl", "text"), new CompiledPolicy("1f", List.of("AA=="))),
+        "member-check-policy",
+        Map.of("own.drl", "text", "#tried", "1f AA=="));
+    assertSentAs(
+        new MemberRequest.ShowPolicyHistory("1f"), "member-policy-history", Map.of("digest", "1f"));
     assertSentAs(new MemberRequest.ShowCondition(), "member-condition", Map.of());
     assertSentAs(new MemberRequest.ShowFollowedLeader(), "member-followed-leader", Map.of());
     assertSentAs(new MemberRequest.ShowOwnState(), "member-own-state", Map.of());

@@ -4,7 +4,6 @@ import static java.util.Map.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.drover.state.PolicyRevision;
 import dev.drover.format.report.ClusterStatusReport.Part;
 import dev.drover.format.report.SubjectExplanationReport.ReportForm;
 import dev.drover.model.Role;
@@ -51,6 +50,7 @@ import dev.drover.protocol.OperatorRequest.TryChangedChecks;
 import dev.drover.protocol.OperatorRequest.VerifyConfiguration;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
+import dev.drover.state.PolicyRevision;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -126,10 +126,12 @@ class OperatorRequestTest {
               new OperatorRequest.CheckStoredRules(Map.of("a.drl", "rule"))),
           entry(
               "policy-restore {a.drl=rule, expected=3, message=why}",
-              new OperatorRequest.RestoreRules(new ApplyRules(Map.of("a.drl", "rule"), 3, false, "why"))),
+              new OperatorRequest.RestoreRules(
+                  new ApplyRules(Map.of("a.drl", "rule"), 3, false, "why"))),
           entry(
               "policy-restore-revision {a.drl=rule, author=ann, message=why, time=5}",
-              new OperatorRequest.RestoreRevision(new PolicyRevision(Map.of("a.drl", "rule"), "ann", 5L, "why"))),
+              new OperatorRequest.RestoreRevision(
+                  new PolicyRevision(Map.of("a.drl", "rule"), "ann", 5L, "why"))),
           entry("policy-apply {expected=3}", new ApplyRules(Map.of(), 3, false)),
           entry("policy-plan {}", new PreviewRules(Map.of(), false)),
           entry("why {subject=web}", new ExplainSubject("web", ReportForm.TEXT)),

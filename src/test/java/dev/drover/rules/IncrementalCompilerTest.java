@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drover.model.fact.CurrentTime;
 import dev.drover.rules.IncrementalCompiler.Result;
+import dev.drover.rules.compiler.CompiledRules;
 import dev.drover.rules.compiler.RuleCompiler.Strictness;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
@@ -12,10 +13,13 @@ import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
 import dev.drover.rules.source.StageNames;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.drools.model.Rule;
 import org.junit.jupiter.api.BeforeEach;
@@ -178,6 +182,37 @@ class IncrementalCompilerTest {
   }
 
   /** Loads a directory, and checks that the result has exactly its rules, in their order. */
+  @Test
+  void classesOfAnotherMachineNeedNoCompilationAndAreCached() {
+    RuleFolder folder = with(HOT + CONCLUDES + READS);
+    Result elsewhere = IncrementalCompiler.load(folder, Strictness.NEW_RULES, PACKAGED, null);
+    CompiledPolicy sent =
+        CompiledPolicy.parse(CompiledPolicy.of(elsewhere.compilations()).toText());
+
+    assertThat(sent.fitsThisInstallation()).isTrue();
+    assertThat(compileBeside(folder, sent.decode(), cache)).isEmpty();
+    assertThat(load(folder).compiledRules()).isEmpty();
+  }
+
+  @Test
+  void classesOfAnotherMachineAreCheckedLikeOwnOnes() throws IOException {
+    RuleFolder folder = with(BAN.formatted("one", "a"));
+    CompiledRules valid = load(folder).compilations().get(0);
+    Map<String, byte[]> classes = new HashMap<>(valid.classes());
+    try (InputStream usesFiles = RuleCache.class.getResourceAsStream("RuleCache.class")) {
+      classes.put("Further", usesFiles.readAllBytes());
+    }
+    CompiledRules forbidden = new CompiledRules(valid.modelClasses(), classes, valid.ruleNames());
+
+    assertThat(compileBeside(folder, List.of(forbidden), null)).containsExactly("one");
+  }
+
+  private static List<String> compileBeside(
+      RuleFolder folder, List<CompiledRules> received, RuleCache ownCache) {
+    return IncrementalCompiler.load(folder, Strictness.NEW_RULES, PACKAGED, ownCache, received)
+        .compiledRules();
+  }
+
   private Result load(RuleFolder folder) {
     Result result = IncrementalCompiler.load(folder, Strictness.NEW_RULES, PACKAGED, cache);
     assertThat(result.models().load(stage -> true).rules())

@@ -55,7 +55,9 @@ class RuleEngineTest {
         };
     engine =
         RuleEngine.fromCompiledRules(
-            new Result(slowChecks, getClass().getClassLoader(), List.of()), folder, null);
+            new Result(slowChecks, getClass().getClassLoader(), List.of(), List.of()),
+            folder,
+            null);
     threads.execute(engine::checks);
     loadingBegan.get(TIMEOUT_SECONDS, SECONDS);
   }

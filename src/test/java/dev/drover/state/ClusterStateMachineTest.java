@@ -233,7 +233,14 @@ class ClusterStateMachineTest {
                 null,
                 "ann"),
             new ClusterEvent(
-                6, 7000, "bob: applied custom rules, revision " + PolicyRevision.fingerprintOf(Map.of("a.drl", "x")), false, Change.CONFIGURATION, null, "bob"),
+                6,
+                7000,
+                "bob: applied custom rules, revision "
+                    + PolicyRevision.fingerprintOf(Map.of("a.drl", "x")),
+                false,
+                Change.CONFIGURATION,
+                null,
+                "bob"),
             new ClusterEvent(
                 7,
                 8000,

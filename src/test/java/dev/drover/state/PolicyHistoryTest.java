@@ -54,7 +54,8 @@ class PolicyHistoryTest {
   void keepsTheLastTenInItsSnapshot() throws IOException {
     apply("a", "first");
     assertThat(initials()).isEqualTo("-a");
-    assertThat(history().current()).isEqualTo(new PolicyRevision(files("a"), "ann", 1000L, "first"));
+    assertThat(history().current())
+        .isEqualTo(new PolicyRevision(files("a"), "ann", 1000L, "first"));
 
     "bcdefghijk".chars().forEach(letter -> apply(Character.toString(letter), null));
     machine.restore(MessageCodec.decodeSnapshot(MessageCodec.encode(machine.snapshot())));
@@ -77,7 +78,8 @@ class PolicyHistoryTest {
     apply("a", null);
 
     assertThat(initials()).isEqualTo("-a");
-    assertThat(history().current()).isEqualTo(new PolicyRevision(files("a"), "ann", 2000L, "first"));
+    assertThat(history().current())
+        .isEqualTo(new PolicyRevision(files("a"), "ann", 2000L, "first"));
   }
 
   @Test
@@ -95,7 +97,8 @@ class PolicyHistoryTest {
     apply("b", null);
 
     assertThat(initials()).isEqualTo("ab");
-    assertThat(history().findPrevious()).hasValue(new PolicyRevision(files("a"), "ann", 1000L, null));
+    assertThat(history().findPrevious())
+        .hasValue(new PolicyRevision(files("a"), "ann", 1000L, null));
   }
 
   @Test
@@ -121,14 +124,16 @@ class PolicyHistoryTest {
     String json = new String(MessageCodec.encode(entry), UTF_8);
     String older = json.substring(0, json.indexOf(",\"message\"")) + "}";
 
-    assertThat(machine.apply(2, MessageCodec.decodeEntry(older.getBytes(UTF_8))).applied()).isFalse();
+    assertThat(machine.apply(2, MessageCodec.decodeEntry(older.getBytes(UTF_8))).applied())
+        .isFalse();
     assertThat(machine.snapshot().rules()).isEqualTo(files("a"));
   }
 
   @Test
   void revisionWithALaterTimeDoesNotBecomeTheCurrentOne() {
     apply("a", null);
-    machine.apply(2, RulesChange.addingToHistory(new PolicyRevision(files("z"), null, 9000L, null)));
+    machine.apply(
+        2, RulesChange.addingToHistory(new PolicyRevision(files("z"), null, 9000L, null)));
 
     assertThat(initials()).isEqualTo("-za");
   }

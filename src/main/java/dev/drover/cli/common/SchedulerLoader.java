@@ -1,11 +1,14 @@
 package dev.drover.cli.common;
 
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.daemon.rules.LoadedRules;
 import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
+import dev.drover.daemon.rules.RulesOrigin;
 import dev.drover.loading.BackgroundRules;
 import dev.drover.loading.DefaultScheduler;
 import dev.drover.rules.RuleCoverage;
 import dev.drover.rules.RuleEngine;
+import dev.drover.rules.compiler.CompiledRules;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.scheduler.Scheduler;
 import java.io.PrintWriter;
@@ -41,6 +44,17 @@ public final class SchedulerLoader {
     public TransitionPlanner loadAccepted(Path folder, Consumer<String> warnings) {
       return SchedulerLoader.createWithAcceptedRules(folder, restartTimeout, warnings)
           ::decideWithAgentCalls;
+    }
+
+    @Override
+    public LoadedRules loadShared(
+        Path folder, RulesOrigin origin, List<CompiledRules> received, Consumer<String> warnings) {
+      RuleEngine engine =
+          origin == RulesOrigin.NEW
+              ? RuleEngine.loadReusing(folder, received)
+              : RuleEngine.loadAcceptedReusing(folder, received, problem -> warnings.accept(problem.toString()));
+      return new LoadedRules(
+          DefaultScheduler.withRules(engine, restartTimeout)::decideWithAgentCalls, engine.compilations());
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.drover.cli.policy;
 
-import dev.drover.state.PolicyRevision;
-import dev.drover.state.PolicyHistory;
 import dev.drover.change.ClusterBackup;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
@@ -22,6 +20,8 @@ import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.SkippedRuleFiles;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.state.ClusterStateSnapshot;
+import dev.drover.state.PolicyHistory;
+import dev.drover.state.PolicyRevision;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

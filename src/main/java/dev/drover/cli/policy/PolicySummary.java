@@ -1,6 +1,5 @@
 package dev.drover.cli.policy;
 
-import dev.drover.state.PolicyRevision;
 import dev.drover.format.PrintableText;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.rules.migration.MigratedRules;
@@ -11,6 +10,7 @@ import dev.drover.rules.source.PolicyManifest.Entry;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.StoredRules;
+import dev.drover.state.PolicyRevision;
 import java.util.List;
 import java.util.Optional;
 

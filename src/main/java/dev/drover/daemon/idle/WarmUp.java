@@ -8,6 +8,7 @@ import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,7 @@ public final class WarmUp implements AutoCloseable {
   /** After so many rounds, most of the code is compiled. */
   private static final int FIRST_ROUNDS = 20;
 
-  /** Another configuration or policy needs only some further code. */
+  /** Another configuration needs only some further code. */
   private static final int ROUNDS_AFTER_CHANGE = 3;
 
   /** Limits a series of rounds in a large cluster, whose code is compiled sooner. */
@@ -79,6 +80,12 @@ public final class WarmUp implements AutoCloseable {
   private boolean isStarted;
   private boolean needsAgentMetadata = true;
 
+  /** The configuration and the list of nodes for which rounds were last requested. */
+  private List<Long> knownVersions = List.of();
+
+  /** Whether the rules have changed since the last round began. */
+  private boolean hasUntriedRules;
+
   /** Whether a round is scheduled or running. */
   private boolean isInSeries;
 
@@ -115,11 +122,19 @@ public final class WarmUp implements AutoCloseable {
     context.loop().repeat(REFRESH_INTERVAL, () -> request(1));
   }
 
-  /** Handles a change of the configuration or the rules. */
+  /**
+   * Handles a change of the configuration or the rules. New rules only make their first decisions,
+   * because a rehearsal uses the built-in ones.
+   */
   public void configurationChanged(boolean hasNewRules) {
     hasFailed &= !hasNewRules;
-    needsAgentMetadata = true;
-    request(ROUNDS_AFTER_CHANGE);
+    hasUntriedRules |= hasNewRules;
+    ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
+    List<Long> versions = List.of(snapshot.configurationIndex(), snapshot.nodesVersion());
+    boolean isOnlyRules = hasNewRules && versions.equals(knownVersions);
+    knownVersions = versions;
+    needsAgentMetadata |= !isOnlyRules;
+    request(isOnlyRules ? 0 : ROUNDS_AFTER_CHANGE);
   }
 
   private void request(int rounds) {
@@ -189,11 +204,15 @@ public final class WarmUp implements AutoCloseable {
     TransitionPlanner inUse = rules.plannerForReports();
     TransitionPlanner builtIn = rules.builtInPlanner();
     boolean triesOwnRules = inUse != builtIn && !isLeader.getAsBoolean();
+    boolean isRehearsalDue = remainingRounds > 0;
+    hasUntriedRules = false;
     return () -> {
       if (triesOwnRules && !mustEnd.getAsBoolean()) {
         inUse.plan(afterLoss, now);
       }
-      rehearse(cluster, builtIn, lostMember, now, mustEnd);
+      if (isRehearsalDue) {
+        rehearse(cluster, builtIn, lostMember, now, mustEnd);
+      }
     };
   }
 
@@ -241,7 +260,8 @@ public final class WarmUp implements AutoCloseable {
     if (outcome == Outcome.COMPLETED) {
       remainingRounds--;
     }
-    isInSeries = remainingRounds > 0 && !remainingTime.isNegative() && !hasFailed;
+    boolean isRoundDue = hasUntriedRules || (remainingRounds > 0 && !remainingTime.isNegative());
+    isInSeries = isRoundDue && !hasFailed;
     if (isInSeries) {
       context.loop().schedule(duration.multipliedBy(PAUSE_FACTOR), this::beginRound);
     } else {

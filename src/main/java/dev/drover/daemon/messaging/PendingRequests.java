@@ -1,10 +1,10 @@
 package dev.drover.daemon.messaging;
 
-import dev.drover.protocol.MemberRequest.ClientLeft;
-import dev.drover.protocol.TrialTime;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MemberRequest.ClientLeft;
+import dev.drover.protocol.TrialTime;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -55,7 +55,8 @@ public final class PendingRequests {
     long number = ++lastNumber;
     pending.put(number, new PendingRequest(node, request.command(), response));
     loop.schedule(
-        TrialTime.extend(timeout, request.command()), () -> fail(number, "did not respond; it may have carried out the command"));
+        TrialTime.extend(timeout, request.command()),
+        () -> fail(number, "did not respond; it may have carried out the command"));
     if (!messageSender.send(
         node,
         new ClusterMessage.CommandRequest(

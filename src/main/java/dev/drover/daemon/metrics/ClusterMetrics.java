@@ -1,6 +1,5 @@
 package dev.drover.daemon.metrics;
 
-import dev.drover.state.PolicyRevision;
 import dev.drover.analysis.diagnosis.ClusterProblemFinder;
 import dev.drover.analysis.diagnosis.EligibilityProblems;
 import dev.drover.analysis.diagnosis.ServiceHealth;
@@ -29,6 +28,7 @@ import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.MigrationThresholds;
 import dev.drover.scheduler.conditions.SettingResolver;
 import dev.drover.state.ClusterStateSnapshot.LastChange;
+import dev.drover.state.PolicyRevision;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;

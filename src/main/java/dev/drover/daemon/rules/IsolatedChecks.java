@@ -89,8 +89,7 @@ public final class IsolatedChecks {
 
   private synchronized List<Result> results() {
     if (results == null) {
-      List<String> lines =
-          runProcess().lines().toList();
+      List<String> lines = runProcess().lines().toList();
       if (lines.size() < subjects.size()) {
         throw new IllegalArgumentException("the process of the checks gave no result");
       }

@@ -7,6 +7,7 @@ import dev.drover.executor.process.DaemonPriority;
 import dev.drover.format.DurableFiles;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.rules.compiler.CompiledRules;
 import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.StageNames;
 import dev.drover.rules.source.StoredRules;
@@ -46,6 +47,17 @@ public final class PlannerLoader {
      */
     default TransitionPlanner loadAccepted(Path folder, Consumer<String> onWarning) {
       return load(folder);
+    }
+
+    /**
+     * Loads rules for a change, in which the members share their classes.
+     *
+     * @param received what the leader has compiled
+     */
+    default LoadedRules loadShared(
+        Path folder, RulesOrigin origin, List<CompiledRules> received, Consumer<String> onWarning) {
+      return new LoadedRules(
+          origin == RulesOrigin.NEW ? load(folder) : loadAccepted(folder, onWarning), List.of());
     }
 
     /**
@@ -118,12 +130,23 @@ public final class PlannerLoader {
   }
 
   private TransitionPlanner loadWithWarnings(Map<String, String> files) {
-    return loadWith(
-        files,
-        folder ->
-            ruleLoader.loadAccepted(
-                folder,
-                warning -> daemonLogger.warn("the rules in use have a problem: " + warning)));
+    return loadWith(files, folder -> ruleLoader.loadAccepted(folder, this::logProblem));
+  }
+
+  private void logProblem(String warning) {
+    daemonLogger.warn("the rules in use have a problem: " + warning);
+  }
+
+  /**
+   * Loads a user's rules for a change, in which the members share their classes.
+   *
+   * @param received what the leader has compiled
+   * @throws IllegalArgumentException if the rules are invalid
+   */
+  public LoadedRules loadShared(
+      Map<String, String> files, RulesOrigin origin, List<CompiledRules> received) {
+    return loadOwn(
+        files, folder -> ruleLoader.loadShared(folder, origin, received, this::logProblem));
   }
 
   /**
@@ -131,7 +154,7 @@ public final class PlannerLoader {
    *
    * @throws IllegalArgumentException if the rules are invalid
    */
-  public TransitionPlanner load(Map<String, String> files, RulesOrigin origin) {
+  TransitionPlanner load(Map<String, String> files, RulesOrigin origin) {
     return origin == RulesOrigin.NEW ? loadWith(files, ruleLoader::load) : loadAccepted(files);
   }
 
@@ -160,7 +183,12 @@ public final class PlannerLoader {
       Map<String, String> files, Function<Path, TransitionPlanner> loader) {
     return files.isEmpty()
         ? loader.apply(shippedRules)
-        : DaemonPriority.computeWithout(() -> InMemoryRuleLoader.load(migrate(files), loader));
+        : loadOwn(files, folder -> new LoadedRules(loader.apply(folder), List.of())).planner();
+  }
+
+  private static LoadedRules loadOwn(
+      Map<String, String> files, Function<Path, LoadedRules> loader) {
+    return DaemonPriority.computeWithout(() -> InMemoryRuleLoader.load(migrate(files), loader));
   }
 
   /** New rules need this too, because a command or leader of the last release may send them. */
@@ -286,14 +314,16 @@ public final class PlannerLoader {
      * @param load loads the rules of a directory
      * @throws IllegalArgumentException if the rules are invalid
      */
-    static TransitionPlanner load(
-        Map<String, String> files, Function<Path, TransitionPlanner> load) {
-      return loadFromTexts(files, folder -> loadFolder(folder, load));
+    static LoadedRules load(Map<String, String> files, Function<Path, LoadedRules> load) {
+      return loadFromTexts(
+          files,
+          folder -> {
+            LoadedRules loaded = load.apply(folder);
+            return new LoadedRules(limit(loaded.planner(), folder), loaded.compilations());
+          });
     }
 
-    private static TransitionPlanner loadFolder(
-        Path folder, Function<Path, TransitionPlanner> load) {
-      TransitionPlanner planner = load.apply(folder);
+    private static TransitionPlanner limit(TransitionPlanner planner, Path folder) {
       return (state, now) -> {
         try {
           return DecisionTimeLimit.decide(

@@ -1,11 +1,9 @@
 package dev.drover.daemon.rules;
 
-import java.util.Optional;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.core.SnapshotCopies;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
-import dev.drover.executor.process.DaemonPriority;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.format.DaemonThreads;
 import dev.drover.model.status.ClusterState;
@@ -16,7 +14,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Tries new rules before a cluster uses them. They decide on the present state, and on the states
@@ -95,7 +93,8 @@ public final class RulesTrial {
       RulesOrigin origin,
       NodeLossRehearsal losses) {
     TimeLimitedProgram.Result result =
-        new TrialRunner(command).run(toArguments(origin, losses), encodeComparison(snapshot, newRules));
+        new TrialRunner(command)
+            .run(toArguments(origin, losses), encodeComparison(snapshot, newRules));
     return new RulesChanges(TrialRunner.textOf(result), result.exitCode() == TrialRunner.HARMFUL);
   }
 
@@ -156,8 +155,13 @@ public final class RulesTrial {
   }
 
   private static int report(Throwable error, PrintStream out) {
-    out.println(error instanceof StackOverflowError ? "the rules are nested too deeply" : error.getMessage());
-    return RulesWithFallback.hasCause(error, OutOfMemoryError.class) ? TrialRunner.OUT_OF_MEMORY : TrialRunner.INVALID;
+    out.println(
+        error instanceof StackOverflowError
+            ? "the rules are nested too deeply"
+            : error.getMessage());
+    return RulesWithFallback.hasCause(error, OutOfMemoryError.class)
+        ? TrialRunner.OUT_OF_MEMORY
+        : TrialRunner.INVALID;
   }
 
   public static ClusterState readState(ClusterStateSnapshot snapshot) {

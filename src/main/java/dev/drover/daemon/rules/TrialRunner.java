@@ -89,7 +89,8 @@ final class TrialRunner {
     commandLine.addAll(command);
     commandLine.addAll(arguments);
     try {
-      return TimeLimitedProgram.run(commandLine, input, maxElapsedTime, MAX_OUTPUT_LENGTH, this::mustEnd);
+      return TimeLimitedProgram.run(
+          commandLine, input, maxElapsedTime, MAX_OUTPUT_LENGTH, this::mustEnd);
     } catch (IOException e) {
       throw new TrialAbortedException(
           "the process that tries the rules cannot run: %s%nhint: check that this machine has free memory, and space for temporary files"

@@ -1,6 +1,5 @@
 package dev.drover.executor.process;
 
-import java.util.function.Predicate;
 import dev.drover.format.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Runs a program with a large input, waits until it ends, and kills it after a timeout. */
 public final class TimeLimitedProgram {

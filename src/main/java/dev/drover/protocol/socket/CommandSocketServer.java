@@ -1,10 +1,10 @@
 package dev.drover.protocol.socket;
 
-import dev.drover.protocol.TrialTime;
 import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
 import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.TrialTime;
 import dev.drover.transport.Admission;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.pki.CertificateIssuer;

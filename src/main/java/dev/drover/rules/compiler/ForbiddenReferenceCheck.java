@@ -41,19 +41,27 @@ final class ForbiddenReferenceCheck {
 
   /** Checks compiled rules. The result has one problem for each rule and forbidden class. */
   static List<RuleProblem> check(RuleFolder folder, CompiledRules compiled) {
-    Map<String, List<BytecodeReference>> forbidden = new LinkedHashMap<>();
-    compiled
-        .classes()
-        .forEach((name, bytes) -> {
-          List<BytecodeReference> found =
-              BytecodeReference.readAll(bytes).stream().filter(one -> !one.isAllowed()).toList();
-          if (!found.isEmpty()) {
-            forbidden.put(name, found);
-          }
-        });
+    Map<String, List<BytecodeReference>> forbidden = findForbidden(compiled.classes());
     return forbidden.isEmpty()
         ? List.of()
         : new ForbiddenReferenceCheck(folder).problems(forbidden, compiled);
+  }
+
+  /** Returns whether classes, by their binary names, refer only to what rules may use. */
+  static boolean allows(Map<String, byte[]> classes) {
+    return findForbidden(classes).isEmpty();
+  }
+
+  private static Map<String, List<BytecodeReference>> findForbidden(Map<String, byte[]> classes) {
+    Map<String, List<BytecodeReference>> forbidden = new LinkedHashMap<>();
+    classes.forEach((name, bytes) -> {
+      List<BytecodeReference> found =
+          BytecodeReference.readAll(bytes).stream().filter(one -> !one.isAllowed()).toList();
+      if (!found.isEmpty()) {
+        forbidden.put(name, found);
+      }
+    });
+    return forbidden;
   }
 
   private List<RuleProblem> problems(

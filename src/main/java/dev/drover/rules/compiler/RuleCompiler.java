@@ -226,6 +226,11 @@ public final class RuleCompiler {
     InvalidRulesException.throwIfAny(RuleLint.checkUniqueNames(folder));
   }
 
+  /** Returns whether classes, by their binary names, refer only to what rules may use. */
+  public static boolean usesOnlyAllowedClasses(Map<String, byte[]> classes) {
+    return ForbiddenReferenceCheck.allows(classes);
+  }
+
   /** Rejects too many rules before any time is spent on them. */
   public static void checkCount(RuleFolder folder) {
     if (RuleCatalogue.of(folder).rules().size() > MAX_RULES) {

@@ -1,17 +1,16 @@
 package dev.drover.cli.common;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.daemon.rules.RulesOrigin;
 import dev.drover.cli.common.SchedulerLoader.TransitionPlannerLoader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.rules.NodeLossRehearsal;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
+import dev.drover.daemon.rules.RulesOrigin;
 import dev.drover.daemon.rules.RulesTrial;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.format.yaml.ClusterFiles;

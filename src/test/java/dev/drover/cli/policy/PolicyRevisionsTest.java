@@ -3,7 +3,6 @@ package dev.drover.cli.policy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.levels.TestLevel;
 import dev.drover.cli.Drover;
 import dev.drover.cli.OlderLeader;
 import dev.drover.controller.TransitionPlanner;
@@ -13,6 +12,7 @@ import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
 import dev.drover.daemon.simulation.CommandCluster;
 import dev.drover.format.TextArchive;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.state.ConfigurationOverride;
@@ -28,13 +28,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -218,7 +218,9 @@ class PolicyRevisionsTest {
     assertThat(runWithOlderLeader("policy", "history")).contains("only the current", "(current)");
     assertThat(runWithOlderLeader("policy", "rollback")).startsWith("1\n").contains("upgrade it");
 
-    assertThat(historyOn(leader()).revisions()).extracting(PolicyRevision::message).containsOnlyNulls();
+    assertThat(historyOn(leader()).revisions())
+        .extracting(PolicyRevision::message)
+        .containsOnlyNulls();
     succeed("policy", "rollback");
   }
 
@@ -233,7 +235,13 @@ class PolicyRevisionsTest {
 
   private String leader() {
     return MEMBERS.stream()
-        .filter(name -> cluster.simulation().machine(name).member().map(ClusterMember::activeLeader).isPresent())
+        .filter(name ->
+            cluster
+                .simulation()
+                .machine(name)
+                .member()
+                .map(ClusterMember::activeLeader)
+                .isPresent())
         .findFirst()
         .orElse("");
   }
@@ -254,7 +262,8 @@ class PolicyRevisionsTest {
   }
 
   private void awaitWebOn(String node) throws IOException {
-    cluster.waitUntil("web runs on " + node, () -> Files.exists(folder.resolve("services/web." + node)));
+    cluster.waitUntil(
+        "web runs on " + node, () -> Files.exists(folder.resolve("services/web." + node)));
   }
 
   private Path write(String avoidedNodes) throws IOException {
@@ -267,7 +276,8 @@ class PolicyRevisionsTest {
 
   /** Applies a policy, and returns its revision. */
   private String apply(String avoidedNodes, String... options) throws IOException {
-    List<String> words = new ArrayList<>(List.of("policy", "apply", write(avoidedNodes).toString()));
+    List<String> words =
+        new ArrayList<>(List.of("policy", "apply", write(avoidedNodes).toString()));
     words.addAll(List.of(options));
     String output = succeed(words.toArray(String[]::new));
     succeed("cluster", "wait", "1min");
@@ -295,7 +305,9 @@ class PolicyRevisionsTest {
     all.add("--site=" + folder.resolve("ann.yaml"));
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text);
-    return Drover.run(new OlderLeader(cluster.access()), out, out, all.toArray(String[]::new)) + "\n" + text;
+    return Drover.run(new OlderLeader(cluster.access()), out, out, all.toArray(String[]::new))
+        + "\n"
+        + text;
   }
 
   private RuleLoader loaderOfComments(RuleLoader builtIn) {
@@ -328,7 +340,8 @@ class PolicyRevisionsTest {
       if (failing.contains(nodes)) {
         throw new IllegalArgumentException("a rule divides by zero");
       }
-      ClusterState banned = new ClusterState(new Overrides(bans).apply(state.configuration()), state.status());
+      ClusterState banned =
+          new ClusterState(new Overrides(bans).apply(state.configuration()), state.status());
       return cluster.simulation().scheduler.decideWithAgentCalls(banned, now);
     };
   }

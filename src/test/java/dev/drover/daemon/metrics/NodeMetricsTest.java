@@ -9,6 +9,7 @@ import dev.drover.executor.check.CheckReading;
 import dev.drover.format.InputException;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.status.NodeFlag;
+import dev.drover.state.PolicyRevision;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -181,6 +182,15 @@ class NodeMetricsTest {
     assertValues("drover_elections_total", " 1.0\n");
     assertValues("drover_heartbeats_lost_total", "{node=\"b\"} 1.0\n");
     assertValues("drover_decision_seconds_count", " 1\n");
+  }
+
+  @Test
+  void namesOnlyTheCurrentRevisionOfThePolicy() {
+    assertValues("drover_policy_revision", "{revision=\"built-in\"} 1.0\n");
+    sample.rules = Map.of("a.drl", "rule");
+    assertValues(
+        "drover_policy_revision",
+        "{revision=\"%s\"} 1.0\n".formatted(PolicyRevision.fingerprintOf(sample.rules)));
   }
 
   @Test

@@ -78,6 +78,7 @@ final class SampleMetrics implements AutoCloseable {
       """;
 
   private final Scheduler scheduler = SchedulerLoader.create(Path.of("rules"));
+  Map<String, String> rules = Map.of();
   private final NodeEventLoop loop;
   private final NodeContext context;
   private final NodeMetrics metrics;
@@ -228,7 +229,7 @@ final class SampleMetrics implements AutoCloseable {
                 state,
                 scheduler::decideWithAgentCalls,
                 new LastChange("ann", NOW.toEpochMilli()),
-                Map.of(),
+                rules,
                 readiness(),
                 decision ->
                     new ClusterObservation(

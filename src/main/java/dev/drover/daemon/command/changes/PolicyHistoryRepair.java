@@ -77,7 +77,10 @@ public final class PolicyHistoryRepair {
   private boolean canAnswer(String member) {
     return !member.equals(context.node())
         && dependencies.membership().reachableNodes().names().contains(member)
-        && dependencies.messaging().protocolVersions().isUnderstoodBy(member, Capability.POLICY_REVISIONS);
+        && dependencies
+            .messaging()
+            .protocolVersions()
+            .isUnderstoodBy(member, Capability.POLICY_REVISIONS);
   }
 
   private void compare(String member, CommandResponse response) {

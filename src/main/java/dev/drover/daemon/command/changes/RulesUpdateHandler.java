@@ -1,27 +1,13 @@
 package dev.drover.daemon.command.changes;
 
-import java.util.stream.Collectors;
-import java.util.TreeMap;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.Future;
-import dev.drover.rules.Cancellation;
-import dev.drover.daemon.rules.TrialAbortedException;
-import dev.drover.state.ClusterStateSnapshot;
-import dev.drover.daemon.rules.RulesOrigin;
-import dev.drover.protocol.OperatorRequest.RestoreRevision;
-import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.LogEntryAppender;
+import dev.drover.daemon.command.changes.RulesTrialHandler.Candidate;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.messaging.PendingRequests;
-import dev.drover.daemon.rules.ClusterRules;
-import dev.drover.daemon.rules.NodeLossRehearsal;
-import dev.drover.daemon.rules.PlannerLoader;
-import dev.drover.daemon.rules.RulesComparison.RulesChanges;
-import dev.drover.daemon.rules.RulesTrial;
+import dev.drover.daemon.rules.RulesOrigin;
 import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.MemberRequest;
@@ -29,20 +15,17 @@ import dev.drover.protocol.MemberRequest.CompileRules;
 import dev.drover.protocol.MemberRequest.CompileStoredRules;
 import dev.drover.protocol.OperatorRequest.ApplyRules;
 import dev.drover.protocol.OperatorRequest.CheckStoredRules;
-import dev.drover.protocol.OperatorRequest.PreviewRules;
+import dev.drover.protocol.OperatorRequest.RestoreRevision;
 import dev.drover.protocol.OperatorRequest.RestoreRules;
+import dev.drover.rules.CompiledPolicy;
 import dev.drover.state.LogEntry;
-import dev.drover.transport.peer.SiteConfiguration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /**
  * Has every member compile new rules, then switches the cluster to them at one log index. On the
@@ -52,67 +35,29 @@ public final class RulesUpdateHandler {
   private static final String SKIP_HINT =
       "use `--skip-offline` to apply them anyway; a member that cannot load them later reports that in `drover status`";
 
+  /** Leaves room in a message for the rules. Otherwise each member compiles them itself. */
+  private static final int MAX_SHARED_CHARACTERS = 4 << 20;
+
   private final NodeContext context;
-  private final ReplicatedState replicatedState;
-  private final ClusterRules rules;
-  private final PlannerLoader plannerLoader;
+  private final RulesTrialHandler trials;
   private final NodeProtocolVersions protocolVersions;
   private final ReachableNodes reachableNodes;
   private final PendingRequests pendingRequests;
   private final LogEntryAppender logEntryAppender;
-  private final PreviewedRules previewed;
 
   public RulesUpdateHandler(
       NodeContext context,
-      ReplicatedState replicatedState,
-      ClusterRules rules,
-      PlannerLoader plannerLoader,
+      RulesTrialHandler trials,
       NodeProtocolVersions protocolVersions,
       ReachableNodes reachableNodes,
       PendingRequests pendingRequests,
-      LogEntryAppender logEntryAppender,
-      PreviewedRules previewed) {
+      LogEntryAppender logEntryAppender) {
     this.context = context;
-    this.replicatedState = replicatedState;
-    this.rules = rules;
-    this.plannerLoader = plannerLoader;
+    this.trials = trials;
     this.protocolVersions = protocolVersions;
     this.reachableNodes = reachableNodes;
     this.pendingRequests = pendingRequests;
     this.logEntryAppender = logEntryAppender;
-    this.previewed = previewed;
-  }
-
-  /**
-   * Responds with the decisions that new rules would change. If that harms a service, the response
-   * is a rejection, unless the operator accepts it.
-   */
-  public void preview(PreviewRules command, LeaderCommandContext request) {
-    ReplicatedState.View view = replicatedState.current();
-    Instant now = context.clock().instant();
-    RulesOrigin origin = command.isStored() ? RulesOrigin.STORED : RulesOrigin.NEW;
-    // Rules that fail could use up the time or memory of the trial, and so prevent a rollback.
-    String failure = command.isStored() ? rules.problem() : null;
-    ClusterStateSnapshot present =
-        failure == null ? view.snapshot() : RulesTrial.withRules(view.snapshot(), Map.of());
-    startOnOwnThread(
-        () -> {
-          RulesChanges compared =
-              plannerLoader.compareRules(
-                  present, command.files(), origin, view.state(), rehearsal(), now);
-          RulesChanges changes = failure == null ? compared : compared.afterFailure(failure);
-          CommandResponse response =
-              changes.isHarmful() && !command.isForced()
-                  ? CommandResponse.rejected(
-                      changes.text() + "\nhint: use `--force` to apply them anyway")
-                  : CommandResponse.ok(changes.text());
-          return () -> {
-            previewed.remember(command.files(), view.snapshot());
-            request.respond(response);
-          };
-        },
-        request.disconnection(),
-        request.respond());
   }
 
   private Optional<CommandResponse> rejectIfMemberIsTooOld() {
@@ -163,7 +108,7 @@ public final class RulesUpdateHandler {
     }
     Set<String> reachable = reachableNodes.names();
     List<String> missingMembers =
-        members().stream().filter(member -> !reachable.contains(member)).sorted().toList();
+        trials.members().stream().filter(member -> !reachable.contains(member)).sorted().toList();
     if (!skipsMissingMembers && !missingMembers.isEmpty()) {
       request.respond(
           CommandResponse.unavailable(
@@ -174,41 +119,79 @@ public final class RulesUpdateHandler {
     return true;
   }
 
-  /** Asks each reachable member, and responds with their problems if there are any. */
+  /**
+   * Tries rules here, then asks each other member that is reachable now, and responds with the
+   * problems if there are any.
+   */
   private void compileOnMembers(
-      Map<String, String> files, RulesOrigin origin, LeaderCommandContext request, Runnable onCompiled) {
-    List<String> reachableMembers =
-        members().stream().filter(reachableNodes.names()::contains).sorted().toList();
-    Map<String, CommandResponse> responses = new TreeMap<>();
-    for (String member : reachableMembers) {
-      Consumer<CommandResponse> collect =
-          response -> {
-            responses.put(member, response);
-            if (responses.size() == reachableMembers.size() && !request.disconnection().isDone()) {
-              combineFailures(responses).ifPresentOrElse(request.respond(), onCompiled);
-            }
-          };
-      if (member.equals(context.node())) {
-        compile(files, origin, request.disconnection(), collect);
-      } else {
-        askToCompile(member, files, origin, request, collect);
-      }
-    }
-  }
-
-  private void askToCompile(
-      String member,
       Map<String, String> files,
       RulesOrigin origin,
       LeaderCommandContext request,
+      Runnable onCompiled) {
+    List<String> followers =
+        trials.members().stream()
+            .filter(member -> !member.equals(context.node()))
+            .filter(reachableNodes.names()::contains)
+            .sorted()
+            .toList();
+    trials.load(
+        new Candidate(files, origin, null),
+        request.disconnection(),
+        compiled -> {
+          boolean fits = compiled.toText().length() <= MAX_SHARED_CHARACTERS;
+          askFollowers(
+              followers, new Candidate(files, origin, fits ? compiled : null), request, onCompiled);
+        },
+        failure -> request.respond(failure.withText(context.node() + ": " + failure.text())));
+  }
+
+  private void askFollowers(
+      List<String> followers,
+      Candidate candidate,
+      LeaderCommandContext request,
+      Runnable onCompiled) {
+    Map<String, CommandResponse> responses = new TreeMap<>();
+    Runnable finishIfComplete =
+        () -> {
+          if (responses.size() == followers.size() && !request.disconnection().isDone()) {
+            combineFailures(responses).ifPresentOrElse(request.respond(), onCompiled);
+          }
+        };
+    if (followers.isEmpty()) {
+      finishIfComplete.run();
+    }
+    for (String member : followers) {
+      ask(
+          member,
+          candidate,
+          request,
+          response -> {
+            responses.put(member, response);
+            finishIfComplete.run();
+          });
+    }
+  }
+
+  private void ask(
+      String member,
+      Candidate candidate,
+      LeaderCommandContext request,
       Consumer<CommandResponse> respond) {
+    CompiledPolicy tried =
+        protocolVersions.isUnderstoodBy(member, Capability.SHARED_TRIAL) ? candidate.tried() : null;
     boolean isNew =
-        origin == RulesOrigin.NEW || protocolVersions.hasReportedOlder(member, Capability.STORED_RULES);
-    MemberRequest question = isNew ? new CompileRules(files) : new CompileStoredRules(files);
+        candidate.origin() == RulesOrigin.NEW
+            || protocolVersions.hasReportedOlder(member, Capability.STORED_RULES);
+    MemberRequest question =
+        isNew
+            ? new CompileRules(candidate.files(), tried)
+            : new CompileStoredRules(candidate.files(), tried);
     long number = pendingRequests.send(member, question.sentFor(request.requestedBy()), respond);
     context
         .loop()
-        .whenComplete(request.disconnection(), left -> pendingRequests.withdraw(context.node(), member, number));
+        .whenComplete(
+            request.disconnection(),
+            left -> pendingRequests.withdraw(context.node(), member, number));
   }
 
   /** Invalid rules have the lowest exit code, which wins because no retry would help. */
@@ -235,90 +218,5 @@ public final class RulesUpdateHandler {
             change.message(),
             null),
         request.respond());
-  }
-
-  /**
-   * Tries and compiles rules on a thread of their own.
-   *
-   * @param disconnection is done once nobody waits for the result, which ends the trial
-   * @param respond receives on the event loop whether the rules can be used
-   */
-  public void compile(
-      Map<String, String> files, RulesOrigin origin, Future<?> disconnection, Consumer<CommandResponse> respond) {
-    Instant now = context.clock().instant();
-    ReplicatedState.View view = replicatedState.current();
-    // A preview has time for fewer worker nodes than a trial.
-    boolean wasTried =
-        previewed.includes(files, view.snapshot()) && context.site().workerNodes().isEmpty();
-    startOnOwnThread(
-        () -> {
-          if (!wasTried && !files.isEmpty()) {
-            plannerLoader.tryRules(
-                RulesTrial.withRules(view.snapshot(), files), origin, view.state(), rehearsal(), now);
-          }
-          TransitionPlanner planner =
-              files.isEmpty() ? rules.builtInPlanner() : plannerLoader.load(files, origin);
-          if (MigrationHandler.isDisregarded(planner, view.state(), now)) {
-            throw new IllegalArgumentException(MigrationHandler.DISREGARDED);
-          }
-          return () -> {
-            if (origin == RulesOrigin.NEW) {
-              rules.keepCompiled(files, planner);
-            } else {
-              rules.keepRestorable(files, planner);
-            }
-            respond.accept(CommandResponse.ok(""));
-          };
-        },
-        disconnection,
-        respond);
-  }
-
-  /**
-   * Loads or tries rules on a thread of their own.
-   *
-   * @param work returns what is done with its result on the event loop
-   * @param onFailure receives the response on the event loop if the work fails
-   */
-  private void startOnOwnThread(
-      Supplier<Runnable> work, Future<?> disconnection, Consumer<CommandResponse> onFailure) {
-    context
-        .machine()
-        .newThread("rules")
-        .execute(() -> {
-          Runnable next;
-          try {
-            next = Cancellation.runUntil(disconnection::isDone, work);
-          } catch (Throwable failure) {
-            next = () -> onFailure.accept(toResponse(failure));
-          }
-          context.loop().execute(next);
-        });
-  }
-
-  private static CommandResponse toResponse(Throwable failure) {
-    if (failure instanceof TrialAbortedException) {
-      return CommandResponse.of(CommandResponse.TIMED_OUT, failure.getMessage());
-    }
-    if (failure instanceof CancellationException) {
-      return CommandResponse.unavailable("the trial of the rules has ended with its command");
-    }
-    // For example, rules may be nested too deeply for the compiler's stack.
-    return CommandResponse.invalid(
-        failure instanceof RuntimeException
-            ? String.valueOf(failure.getMessage())
-            : "the compiler exited with " + failure);
-  }
-
-  private NodeLossRehearsal rehearsal() {
-    return new NodeLossRehearsal(members(), context.site().workerNodes());
-  }
-
-  /** Returns the members that decide, which witnesses do not. */
-  private List<String> members() {
-    return context.site().members().stream()
-        .filter(member -> !member.isWitness())
-        .map(SiteConfiguration.Member::name)
-        .toList();
   }
 }

@@ -1,6 +1,5 @@
 package dev.drover.daemon.command.reports;
 
-import dev.drover.state.PolicyHistory;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.core.ReplicatedState;
@@ -13,6 +12,7 @@ import dev.drover.protocol.OperatorRequest.ExportState;
 import dev.drover.protocol.OperatorRequest.ShowState;
 import dev.drover.recording.RecordingFormat;
 import dev.drover.state.ClusterStateSnapshot;
+import dev.drover.state.PolicyHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -37,10 +37,10 @@ public final class StateExporter {
     ReportedClusterStatus status = snapshot.status();
     ClusterStateSnapshot exported =
         SnapshotCopies.withoutHistory(
-            snapshot,
-            snapshot.rules(),
-            new ReportedClusterStatus(
-                status.quorate(), status.leader(), null, List.of(), status.tickets()))
+                snapshot,
+                snapshot.rules(),
+                new ReportedClusterStatus(
+                    status.quorate(), status.leader(), null, List.of(), status.tickets()))
             .withPolicyHistory(PolicyHistory.of(snapshot));
     request.respondOk(new String(MessageCodec.encode(exported), StandardCharsets.UTF_8));
   }

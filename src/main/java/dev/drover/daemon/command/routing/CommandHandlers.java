@@ -1,9 +1,5 @@
 package dev.drover.daemon.command.routing;
 
-import java.util.concurrent.Future;
-import dev.drover.daemon.rules.RulesOrigin;
-import dev.drover.protocol.MemberRequest.ShowPolicyHistory;
-import dev.drover.daemon.command.changes.PolicyHistoryRepair;
 import dev.drover.analysis.observation.NodeCondition;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
@@ -25,10 +21,12 @@ import dev.drover.daemon.command.changes.EndedOverrideRemover;
 import dev.drover.daemon.command.changes.FileDefaultsStarter;
 import dev.drover.daemon.command.changes.LocationCommandHandler;
 import dev.drover.daemon.command.changes.MigrationHandler;
-import dev.drover.daemon.command.changes.PreviewedRules;
+import dev.drover.daemon.command.changes.PolicyHistoryRepair;
 import dev.drover.daemon.command.changes.ReadinessHandler;
 import dev.drover.daemon.command.changes.RestartFinisher;
 import dev.drover.daemon.command.changes.RestartHandler;
+import dev.drover.daemon.command.changes.RulesTrialHandler;
+import dev.drover.daemon.command.changes.RulesTrialHandler.Candidate;
 import dev.drover.daemon.command.changes.RulesUpdateHandler;
 import dev.drover.daemon.command.changes.SwitchoverFinisher;
 import dev.drover.daemon.command.changes.SwitchoverHandler;
@@ -65,6 +63,7 @@ import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.noquorum.ElectingMajority;
 import dev.drover.daemon.pair.PowerOffConfirmation;
 import dev.drover.daemon.rules.ClusterRules;
+import dev.drover.daemon.rules.RulesOrigin;
 import dev.drover.daemon.signer.SkipWaitHandler;
 import dev.drover.protocol.ArgumentBinding;
 import dev.drover.protocol.ClusterMessage.CommandRequest;
@@ -79,13 +78,14 @@ import dev.drover.protocol.MemberRequest.RecordDeviceTest;
 import dev.drover.protocol.MemberRequest.ShowCondition;
 import dev.drover.protocol.MemberRequest.ShowFollowedLeader;
 import dev.drover.protocol.MemberRequest.ShowOwnState;
+import dev.drover.protocol.MemberRequest.ShowPolicyHistory;
 import dev.drover.protocol.MemberRequest.StopDaemon;
 import dev.drover.protocol.MemberRequests;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
 import dev.drover.protocol.OperatorRequest.TestDevice;
 import dev.drover.protocol.ResponseData;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Creates the handlers of one member, to which {@link CommandTable} assigns the commands. */
 final class CommandHandlers {
@@ -103,6 +103,7 @@ final class CommandHandlers {
   final LocationCommandHandler locations;
   final SwitchoverHandler switchovers;
   final RestartHandler restarts;
+  final RulesTrialHandler rulesTrials;
   final RulesUpdateHandler rulesUpdate;
   private final PolicyHistoryRepair policyHistory;
   private final ClusterRules clusterRules;
@@ -187,17 +188,15 @@ final class CommandHandlers {
             verification,
             locations,
             migration);
+    rulesTrials = new RulesTrialHandler(context, replicatedState, rules);
     rulesUpdate =
         new RulesUpdateHandler(
             context,
-            replicatedState,
-            rules,
-            rules.loader(),
+            rulesTrials,
             versions,
             reachableNodes,
             dependencies.messaging().pendingRequests(),
-            appender,
-            new PreviewedRules(context.monotonicClock()));
+            appender);
     cleanup = new CleanupHandler(context.clock(), rules);
     checkTrials = new CheckTrialHandler(context, stored, rules, survey, queryThread);
     eligibility = new EligibilityCommandHandler(stored, leadership.eligibility());
@@ -248,7 +247,8 @@ final class CommandHandlers {
         EventFormatter.toResponse(replicatedState.current().snapshot().events(), command));
   }
 
-  void answerMember(CommandRequest command, Consumer<CommandResponse> respond, Future<?> disconnection) {
+  void answerMember(
+      CommandRequest command, Consumer<CommandResponse> respond, Future<?> disconnection) {
     MemberRequest request = MemberRequests.read(command);
     if (request instanceof NodeQuestion question) {
       localNode.agentQuestions().handle(question, respond);
@@ -261,9 +261,11 @@ final class CommandHandlers {
     } else if (request instanceof ShowOwnState) {
       respond.accept(ownStates.answer());
     } else if (request instanceof CompileRules rules) {
-      rulesUpdate.compile(rules.files(), RulesOrigin.NEW, disconnection, respond);
+      rulesTrials.answer(
+          new Candidate(rules.files(), RulesOrigin.NEW, rules.tried()), disconnection, respond);
     } else if (request instanceof CompileStoredRules rules) {
-      rulesUpdate.compile(rules.files(), RulesOrigin.STORED, disconnection, respond);
+      rulesTrials.answer(
+          new Candidate(rules.files(), RulesOrigin.STORED, rules.tried()), disconnection, respond);
     } else if (request instanceof ShowPolicyHistory question) {
       respond.accept(policyHistory.answer(question));
     } else if (request instanceof ClientLeft notice) {

@@ -19,7 +19,6 @@ import dev.drover.protocol.ArgumentBinding;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.CommandArguments;
-import dev.drover.protocol.MemberRequest.ClientLeft;
 import dev.drover.protocol.OperatorRequest.ConfirmPoweredOff;
 import dev.drover.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.protocol.OperatorRequest.ShowStatus;
@@ -299,7 +298,10 @@ public final class CommandRouter {
       respond.accept(CommandResponse.unavailable("`" + context.node() + "` is not the leader"));
     } else if (leader != null && !leader.equals(context.node())) {
       long number = forward(leader, command, respond);
-      context.loop().whenComplete(disconnection, left -> pendingRequests.withdraw(context.node(), leader, number));
+      context
+          .loop()
+          .whenComplete(
+              disconnection, left -> pendingRequests.withdraw(context.node(), leader, number));
     } else if (command.command().equals(ShowStatus.VERB)) {
       showLastKnownStatus(command, respond);
     } else if (command.command().equals(ExplainSubject.VERB)

@@ -1,7 +1,5 @@
 package dev.drover.daemon.command.routing;
 
-import java.util.concurrent.Future;
-import dev.drover.protocol.OperatorRequest.RestoreRevision;
 import dev.drover.daemon.command.LeaderHandler;
 import dev.drover.daemon.command.RequiredRoles;
 import dev.drover.daemon.command.agents.AgentToolHandler;
@@ -38,6 +36,7 @@ import dev.drover.protocol.OperatorRequest.PredictOutages;
 import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.protocol.OperatorRequest.PreviewRules;
 import dev.drover.protocol.OperatorRequest.PreviewTicket;
+import dev.drover.protocol.OperatorRequest.RestoreRevision;
 import dev.drover.protocol.OperatorRequest.RestoreRules;
 import dev.drover.protocol.OperatorRequest.RunChecks;
 import dev.drover.protocol.OperatorRequest.SalvageLog;
@@ -66,6 +65,7 @@ import dev.drover.protocol.OperatorRequest.VerifyConfiguration;
 import dev.drover.transport.peer.OperatorRole;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -208,7 +208,7 @@ final class CommandTable {
     onLeader(ContinueAlone.class, ADMINISTER, all -> all.eligibility::continueAlone);
     onLeader(PreviewTicket.class, ADMINISTER, all -> all.tickets::preview);
     onLeader(SetTicket.class, ADMINISTER, all -> all.tickets::set);
-    onLeader(PreviewRules.VERB, ADMINISTER, PreviewRules::read, all -> all.rulesUpdate::preview);
+    onLeader(PreviewRules.VERB, ADMINISTER, PreviewRules::read, all -> all.rulesTrials::preview);
     onLeader(
         CheckStoredRules.VERB, ADMINISTER, CheckStoredRules::read, all -> all.rulesUpdate::check);
     onLeader(RestoreRules.VERB, ADMINISTER, RestoreRules::read, all -> all.rulesUpdate::restore);
@@ -216,9 +216,15 @@ final class CommandTable {
     onLeader(
         ApplyRules.VERB_WITH_MESSAGE, ADMINISTER, ApplyRules::read, all -> all.rulesUpdate::apply);
     onLeader(
-        PreviewRules.VERB_FOR_STORED, ADMINISTER, PreviewRules::read, all -> all.rulesUpdate::preview);
+        PreviewRules.VERB_FOR_STORED,
+        ADMINISTER,
+        PreviewRules::read,
+        all -> all.rulesTrials::preview);
     onLeader(
-        RestoreRevision.VERB, ADMINISTER, RestoreRevision::read, all -> all.rulesUpdate::restoreRevision);
+        RestoreRevision.VERB,
+        ADMINISTER,
+        RestoreRevision::read,
+        all -> all.rulesUpdate::restoreRevision);
     onLeader(ShowState.class, OPERATE, all -> all.exporter::show);
     onLeader(ExportState.class, ADMINISTER, all -> all.exporter::export);
     onLeader(
@@ -261,7 +267,12 @@ final class CommandTable {
       String verb,
       Permission permission,
       Function<CommandHandlers, BiConsumer<CommandRequest, Consumer<CommandResponse>>> handler) {
-    COMMANDS.put(verb, new LocalCommand(permission, all -> (command, respond, disconnection) -> handler.apply(all).accept(command, respond)));
+    COMMANDS.put(
+        verb,
+        new LocalCommand(
+            permission,
+            all ->
+                (command, respond, disconnection) -> handler.apply(all).accept(command, respond)));
   }
 
   /** Returns a command; null if it is unknown here, although a newer leader may know it. */

@@ -208,6 +208,21 @@ class IdleTimeTest {
   }
 
   @Test
+  void newRulesDecideOnEachMemberButCauseNoRehearsal() {
+    try (ScriptedCluster cluster = start(3)) {
+      cluster.runFor(SERIES_TIME);
+      cluster.succeed("policy-apply", Map.of(OWN_FILE, "// never compiled"));
+      losses.clear();
+      lossesForOwnRules.clear();
+
+      cluster.runFor(SERIES_TIME);
+
+      assertThat(lossesForOwnRules).hasSizeGreaterThanOrEqualTo(2);
+      assertThat(losses).isEmpty();
+    }
+  }
+
+  @Test
   void witnessLoadsRulesOnlyForItsMetrics() {
     try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 0, Setup.Feature.WITNESS))) {
       List<Path> witnessLoads = new ArrayList<>();

@@ -2,19 +2,31 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
+import dev.drover.daemon.rules.TrialAbortedException;
+import dev.drover.daemon.simulation.ReportedVersions;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
+import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.protocol.ClusterMessage.CommandRequest;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MemberRequest.CompileRules;
+import dev.drover.protocol.OperatorRequest;
+import dev.drover.protocol.OperatorRequest.ApplyRules;
 import dev.drover.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.protocol.OperatorRequest.PreviewRules;
+import dev.drover.rules.CompiledPolicy;
 import dev.drover.rules.migration.FirstReleaseCopy;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -117,8 +129,8 @@ class PolicyDeploymentTest {
       cluster.succeed("policy-apply", OWN_RULES);
       cluster.runFor(Duration.ofSeconds(5));
 
-      // Each daemon loads the rules for itself, and the two followers for a trial before that.
-      assertThat(loads).hasValue(3 + 2);
+      // Each daemon loads the rules for itself, and the followers rely on the leader's trial.
+      assertThat(loads).hasValue(3);
     }
   }
 
@@ -136,7 +148,7 @@ class PolicyDeploymentTest {
 
         cluster.succeed("policy-apply", OWN_RULES);
 
-        assertThat(loads).hasValue(3 + 3);
+        assertThat(loads).hasValue(3 + 1);
       }
     }
   }
@@ -151,7 +163,93 @@ class PolicyDeploymentTest {
 
       assertThat(cluster.send("policy-plan", OWN_RULES).text()).contains("divides by zero");
       assertThat(cluster.send("policy-apply", OWN_RULES).text())
-          .contains("n1: the check", "n2: the check", "n3: the check");
+          .isEqualTo(cluster.awaitLeader() + ": the check divides by zero");
+    }
+  }
+
+  @Test
+  void lackOfTimeDoesNotMakeRulesInvalid() {
+    try (ScriptedCluster cluster = startCountingLoads()) {
+      checks =
+          facts -> {
+            throw new TrialAbortedException("too little time");
+          };
+
+      for (String verb : List.of("policy-plan", "policy-apply")) {
+        CommandResponse response = cluster.send(verb, OWN_RULES);
+        assertThat(response.text()).contains("too little time");
+        assertThat(response.exitCode()).isEqualTo(CommandResponse.TIMED_OUT);
+      }
+    }
+  }
+
+  @Test
+  void slowTrialOutlastsTheUsualTimeoutOfARequest() {
+    try (ScriptedCluster cluster = startCountingLoads()) {
+      String follower = cluster.awaitFollower();
+      List<CommandResponse> responses = new ArrayList<>();
+      cluster.machine(follower).process().threads.pauseThread("rules");
+      cluster.simulation.operator.send(follower, "policy-apply", OWN_RULES, responses::add);
+      cluster.runFor(Duration.ofMinutes(2));
+      cluster.machine(follower).process().threads.resume();
+
+      cluster.await("the leader responds", () -> !responses.isEmpty());
+      assertThat(responses.get(0).succeeded()).as(responses.get(0).text()).isTrue();
+    }
+  }
+
+  @Test
+  void trialsEndWhenTheirClientLeaves() {
+    try (ScriptedCluster cluster = startCountingLoads()) {
+      String leader = cluster.awaitLeader();
+      String follower = cluster.awaitFollower();
+      ApplyRules change = new ApplyRules(OWN_RULES, -1, false);
+
+      leaveWhileMemberWaits(cluster, leader, new PreviewRules(OWN_RULES, false));
+      leaveWhileMemberWaits(cluster, leader, change);
+      assertThat(loads).hasValue(0);
+
+      // The leader tries and loads the rules, and the other follower loads them.
+      leaveWhileMemberWaits(cluster, follower, change);
+      assertThat(loads).hasValue(2 + 1);
+      assertThat(cluster.events()).doesNotContain("applied custom rules");
+    }
+  }
+
+  private static void leaveWhileMemberWaits(
+      ScriptedCluster cluster, String member, OperatorRequest request) {
+    cluster.machine(member).process().threads.pauseThread("rules");
+    cluster.simulation.operator.sendAndLeave(
+        cluster.awaitFollower(), request.encode(), Duration.ofSeconds(2));
+    cluster.runFor(Duration.ofSeconds(4));
+    cluster.machine(member).process().threads.resume();
+    cluster.runFor(Duration.ofSeconds(4));
+  }
+
+  @Test
+  void memberOfTheLastReleaseHasATrialOfItsOwn() {
+    try (ScriptedCluster cluster = startCountingLoads()) {
+      ReportedVersions.reportLastRelease(
+          cluster.machine(cluster.awaitFollower()), cluster.machine(cluster.awaitLeader()));
+
+      cluster.succeed("policy-apply", OWN_RULES);
+
+      assertThat(loads).hasValue(3 + 2);
+    }
+  }
+
+  @Test
+  void memberWithAnotherInstallationHasATrialOfItsOwn() {
+    try (ScriptedCluster cluster = startCountingLoads()) {
+      CommandRequest question =
+          new CompileRules(OWN_RULES, new CompiledPolicy("another one", List.of())).sentFor("ann");
+      SimulatedMachine leader = cluster.machine(cluster.awaitLeader());
+      ClusterMember follower = cluster.machine(cluster.awaitFollower()).member().orElseThrow();
+
+      follower.loop().execute(() -> follower.messageReceived(leader.identity, null, question));
+      cluster.runFor(Duration.ofSeconds(2));
+
+      assertThat(loads).hasValue(2);
     }
   }
 
