@@ -115,7 +115,8 @@ public record ClusterBackup(
         TICKETS, TICKETS_COMMENT + lines(grantedTickets.stream().map(YamlNodes::text).toList()));
     stored.toFiles().forEach((path, text) -> files.put(RULES + path, text));
     if (policyHistory != null) {
-      files.put(POLICY_HISTORY, new String(MessageCodec.toJson(policyHistory), StandardCharsets.UTF_8));
+      files.put(
+          POLICY_HISTORY, new String(MessageCodec.toJson(policyHistory), StandardCharsets.UTF_8));
     }
     return files;
   }
@@ -183,11 +184,15 @@ public record ClusterBackup(
       }
     });
     return new ClusterBackup(
-        configuration, overrides, StoredRules.ofFiles(rules).entries(), tickets, parsePolicyHistory(files, archive));
+        configuration,
+        overrides,
+        StoredRules.ofFiles(rules).entries(),
+        tickets,
+        parsePolicyHistory(files, archive));
   }
 
-  private static @Nullable PolicyHistory parsePolicyHistory(Map<String, String> files, String archive)
-      throws InputException {
+  private static @Nullable PolicyHistory parsePolicyHistory(
+      Map<String, String> files, String archive) throws InputException {
     String json = files.get(POLICY_HISTORY);
     try {
       return json == null

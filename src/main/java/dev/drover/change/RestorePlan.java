@@ -208,7 +208,9 @@ public record RestorePlan(
     }
     if (!revisions.isEmpty()) {
       lines.add(
-          "History of the policy:\n  " + Prose.count(revisions.size(), "revision") + " from the backup");
+          "History of the policy:\n  "
+              + Prose.count(revisions.size(), "revision")
+              + " from the backup");
     }
     if (isEmpty()) {
       lines.add("The cluster already matches the backup.");

@@ -172,7 +172,8 @@ public sealed interface MemberRequest {
    *     would take them for a file
    */
   @Verb(CompileRules.VERB)
-  record CompileRules(Map<String, String> files, @Nullable CompiledPolicy tried) implements MemberRequest {
+  record CompileRules(Map<String, String> files, @Nullable CompiledPolicy tried)
+      implements MemberRequest {
     static final String VERB = "member-check-policy";
 
     @Override
@@ -183,7 +184,8 @@ public sealed interface MemberRequest {
 
   /** Asks the same for rules that a cluster has accepted before, such as those of a backup. */
   @Verb(CompileStoredRules.VERB)
-  record CompileStoredRules(Map<String, String> files, @Nullable CompiledPolicy tried) implements MemberRequest {
+  record CompileStoredRules(Map<String, String> files, @Nullable CompiledPolicy tried)
+      implements MemberRequest {
     static final String VERB = "member-check-stored-policy";
 
     @Override

@@ -75,7 +75,9 @@ public final class MemberRequests {
                 sent.getOrDefault("device", ""),
                 sent.get("failure")));
     add(CompileRules.class, sent -> new CompileRules(without(TRIED, sent), triedIn(sent)));
-    add(CompileStoredRules.class, sent -> new CompileStoredRules(without(TRIED, sent), triedIn(sent)));
+    add(
+        CompileStoredRules.class,
+        sent -> new CompileStoredRules(without(TRIED, sent), triedIn(sent)));
     add(ShowPolicyHistory.class, sent -> new ShowPolicyHistory(sent.getOrDefault("digest", "")));
     add(ShowCondition.class, sent -> new ShowCondition());
     add(ShowFollowedLeader.class, sent -> new ShowFollowedLeader());

@@ -38,7 +38,11 @@ final class IncrementalCompiler {
    * @param compiledRules the names of the rules that had to be compiled
    * @param compilations the classes of all rules that are not precompiled
    */
-  record Result(RuleModelLoader models, ClassLoader factLoader, List<String> compiledRules, List<CompiledRules> compilations) {}
+  record Result(
+      RuleModelLoader models,
+      ClassLoader factLoader,
+      List<String> compiledRules,
+      List<CompiledRules> compilations) {}
 
   /**
    * A rule of the directory.
@@ -140,7 +144,8 @@ final class IncrementalCompiler {
       COMPILE_LOCK.lock();
       try {
         if (cache != null) {
-          compilations.addAll(cache.findAll(edited.stream().map(this::key).collect(Collectors.toSet())));
+          compilations.addAll(
+              cache.findAll(edited.stream().map(this::key).collect(Collectors.toSet())));
         }
         for (CompiledRules other : received) {
           if (isUsable(other, findMissing(edited, compilations))) {

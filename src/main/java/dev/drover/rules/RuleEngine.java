@@ -164,7 +164,8 @@ public final class RuleEngine {
     return loadReusing(rulesDir, RuleCache.forCurrentUser(), received);
   }
 
-  private static RuleEngine loadReusing(Path rulesDir, @Nullable RuleCache cache, List<CompiledRules> received) {
+  private static RuleEngine loadReusing(
+      Path rulesDir, @Nullable RuleCache cache, List<CompiledRules> received) {
     return RuleDirectory.load(rulesDir, Map.of(), folder -> load(folder, cache, null, received));
   }
 
@@ -180,7 +181,10 @@ public final class RuleEngine {
   }
 
   private static RuleEngine load(
-      RuleFolder folder, @Nullable RuleCache cache, @Nullable RuleCoverage coverage, List<CompiledRules> received) {
+      RuleFolder folder,
+      @Nullable RuleCache cache,
+      @Nullable RuleCoverage coverage,
+      List<CompiledRules> received) {
     PrecompiledRules packaged = PrecompiledRules.find();
     if (packaged != null && packaged.wereCompiledFrom(folder)) {
       RuleModelLoader models = stages -> RuleModels.precompiled(packaged, stages);
@@ -188,7 +192,9 @@ public final class RuleEngine {
           new Loaded(models, RuleEngine.class.getClassLoader(), coverage, folder, true, List.of()));
     }
     return fromCompiledRules(
-        IncrementalCompiler.load(folder, Strictness.NEW_RULES, packaged, cache, received), folder, coverage);
+        IncrementalCompiler.load(folder, Strictness.NEW_RULES, packaged, cache, received),
+        folder,
+        coverage);
   }
 
   /**
@@ -202,8 +208,11 @@ public final class RuleEngine {
     return loadAccepted(rulesDir, RuleCache.forCurrentUser(), warnings);
   }
 
-  /** Like {@link #loadAccepted(Path, Consumer)}, with the {@link #compilations} of another machine. */
-  public static RuleEngine loadAcceptedReusing(Path rulesDir, List<CompiledRules> received, Consumer<RuleProblem> warnings) {
+  /**
+   * Like {@link #loadAccepted(Path, Consumer)}, with the {@link #compilations} of another machine.
+   */
+  public static RuleEngine loadAcceptedReusing(
+      Path rulesDir, List<CompiledRules> received, Consumer<RuleProblem> warnings) {
     return loadAccepted(rulesDir, RuleCache.forCurrentUser(), received, warnings);
   }
 
@@ -213,7 +222,10 @@ public final class RuleEngine {
   }
 
   private static RuleEngine loadAccepted(
-      Path rulesDir, @Nullable RuleCache cache, List<CompiledRules> received, Consumer<RuleProblem> warnings) {
+      Path rulesDir,
+      @Nullable RuleCache cache,
+      List<CompiledRules> received,
+      Consumer<RuleProblem> warnings) {
     try {
       return loadReusing(rulesDir, cache, received);
     } catch (InvalidRulesException rejected) {
@@ -384,7 +396,9 @@ public final class RuleEngine {
 
   static RuleEngine fromCompiledRules(
       IncrementalCompiler.Result rules, RuleFolder folder, @Nullable RuleCoverage coverage) {
-    return new RuleEngine(new Loaded(rules.models(), rules.factLoader(), coverage, folder, false, rules.compilations()));
+    return new RuleEngine(
+        new Loaded(
+            rules.models(), rules.factLoader(), coverage, folder, false, rules.compilations()));
   }
 
   /**

@@ -188,10 +188,7 @@ public record ClusterStateSnapshot(
   }
 
   ClusterStateSnapshot withRules(
-      long newIndex,
-      PolicyRevision revision,
-      LastChange newChange,
-      List<ClusterEvent> newEvents) {
+      long newIndex, PolicyRevision revision, LastChange newChange, List<ClusterEvent> newEvents) {
     return new ClusterStateSnapshot(
         newIndex,
         configurationIndex,

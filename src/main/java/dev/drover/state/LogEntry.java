@@ -190,8 +190,8 @@ public sealed interface LogEntry {
     }
 
     /**
-     * Creates an entry that keeps the rules. Release 0.7.0 could not read an entry of a new type. It
-     * rejects this one, because no rules have its expected index.
+     * Creates an entry that keeps the rules. Release 0.7.0 could not read an entry of a new type.
+     * It rejects this one, because no rules have its expected index.
      */
     public static RulesChange addingToHistory(PolicyRevision earlier) {
       return new RulesChange(Long.MAX_VALUE, Map.of(), "", 0, null, earlier);

@@ -68,12 +68,14 @@ public record PolicyHistory(List<PolicyRevision> revisions) {
 
   /** Finds the latest revision with a fingerprint. */
   public Optional<PolicyRevision> find(String fingerprint) {
-    return newestFirst().stream().filter(each -> each.fingerprint().equals(fingerprint)).findFirst();
+    return newestFirst().stream()
+        .filter(each -> each.fingerprint().equals(fingerprint))
+        .findFirst();
   }
 
   /**
-   * Returns the history after a change of the rules. If the rules stay the same, the change replaces
-   * the current revision, so that a job which applies them every day displaces no other.
+   * Returns the history after a change of the rules. If the rules stay the same, the change
+   * replaces the current revision, so that a job which applies them every day displaces no other.
    */
   PolicyHistory withCurrent(PolicyRevision applied) {
     List<PolicyRevision> all = new ArrayList<>(revisions);
@@ -114,7 +116,8 @@ public record PolicyHistory(List<PolicyRevision> revisions) {
     String lines =
         revisions.stream()
             .map(each ->
-                "%s %s %s %s".formatted(each.fingerprint(), each.time(), each.author(), each.message()))
+                "%s %s %s %s"
+                    .formatted(each.fingerprint(), each.time(), each.author(), each.message()))
             .collect(Collectors.joining("\n"));
     return HexFormat.of().formatHex(Sha256.of(lines));
   }

@@ -84,12 +84,16 @@ public record PolicyRevision(
   /** Returns this revision with the author and message of another, where it has none. */
   PolicyRevision completedBy(PolicyRevision other) {
     return new PolicyRevision(
-        files, author == null ? other.author : author, time, message == null ? other.message : message);
+        files,
+        author == null ? other.author : author,
+        time,
+        message == null ? other.message : message);
   }
 
   long countBytes() {
     return files.entrySet().stream()
-        .mapToLong(file -> (file.getKey() + file.getValue()).getBytes(StandardCharsets.UTF_8).length)
+        .mapToLong(
+            file -> (file.getKey() + file.getValue()).getBytes(StandardCharsets.UTF_8).length)
         .sum();
   }
 }

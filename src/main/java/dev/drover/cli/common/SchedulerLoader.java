@@ -52,9 +52,11 @@ public final class SchedulerLoader {
       RuleEngine engine =
           origin == RulesOrigin.NEW
               ? RuleEngine.loadReusing(folder, received)
-              : RuleEngine.loadAcceptedReusing(folder, received, problem -> warnings.accept(problem.toString()));
+              : RuleEngine.loadAcceptedReusing(
+                  folder, received, problem -> warnings.accept(problem.toString()));
       return new LoadedRules(
-          DefaultScheduler.withRules(engine, restartTimeout)::decideWithAgentCalls, engine.compilations());
+          DefaultScheduler.withRules(engine, restartTimeout)::decideWithAgentCalls,
+          engine.compilations());
     }
 
     @Override

@@ -45,7 +45,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "policy",
     description = "Create a policy of your own rules, and deploy it.",
-    subcommands = {PolicyDiffCommand.class, PolicyHistoryCommand.class, PolicyInitCommand.class, PolicyRollbackCommand.class, PolicyUpgradeCommand.class})
+    subcommands = {
+      PolicyDiffCommand.class,
+      PolicyHistoryCommand.class,
+      PolicyInitCommand.class,
+      PolicyRollbackCommand.class,
+      PolicyUpgradeCommand.class
+    })
 public final class PolicyCommand extends CommandWithSubcommands {
   private static final int MAX_FILES = 1000;
 
@@ -56,7 +62,11 @@ public final class PolicyCommand extends CommandWithSubcommands {
         "The command first prints which decisions change, both now and after a node failure.",
         "Every member tests the new rules. If a member rejects them or is unreachable, nothing changes."
       },
-      footer = {"  drover policy apply my-rules", "  drover policy apply --message 'Prefer fast disks' my-rules", "  drover policy apply --built-in"})
+      footer = {
+        "  drover policy apply my-rules",
+        "  drover policy apply --message 'Prefer fast disks' my-rules",
+        "  drover policy apply --built-in"
+      })
   int apply(
       @Mixin SiteOption site,
       @Option(names = "--built-in", description = "Restore the built-in rules.") boolean shipped,
@@ -115,7 +125,8 @@ public final class PolicyCommand extends CommandWithSubcommands {
   int show(@Mixin SiteOption site, @Mixin OutputOption output) throws IOException, InputException {
     CommandSender sender = site.createSender();
     PolicyRevision revision = PolicyHistory.of(fetchState(sender)).current();
-    return sender.print(output.isJson() ? PolicySummary.toJson(revision) : PolicySummary.of(revision));
+    return sender.print(
+        output.isJson() ? PolicySummary.toJson(revision) : PolicySummary.of(revision));
   }
 
   @Command(

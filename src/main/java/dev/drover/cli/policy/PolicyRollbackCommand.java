@@ -61,7 +61,8 @@ final class PolicyRollbackCommand implements Callable<Integer> {
     }
     PolicyRevision target = select(history);
     if (target.fingerprint().equals(history.current().fingerprint())) {
-      return sender.print("Nothing to roll back: %s is the current revision".formatted(fingerprint));
+      return sender.print(
+          "Nothing to roll back: %s is the current revision".formatted(fingerprint));
     }
     sender.print("Rollback to revision " + RevisionReport.describe(target));
     progress.begin("Compiling the rules, and simulating their effect", sender.err());

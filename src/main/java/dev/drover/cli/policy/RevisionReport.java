@@ -43,7 +43,8 @@ final class RevisionReport {
   static String toJson(PolicyHistory history) {
     return JsonObjectWriter.toDocument(
         PolicySummary.FORMAT,
-        json -> json.writeList("revisions", history.newestFirst(), each -> writeMembers(json, each)));
+        json ->
+            json.writeList("revisions", history.newestFirst(), each -> writeMembers(json, each)));
   }
 
   /** Writes a revision as members of an object. */
@@ -60,6 +61,8 @@ final class RevisionReport {
 
   private static @Nullable String timeOf(PolicyRevision revision) {
     Long time = revision.time();
-    return time == null ? null : Instant.ofEpochMilli(time).truncatedTo(ChronoUnit.SECONDS).toString();
+    return time == null
+        ? null
+        : Instant.ofEpochMilli(time).truncatedTo(ChronoUnit.SECONDS).toString();
   }
 }

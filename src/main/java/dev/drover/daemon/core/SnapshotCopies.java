@@ -9,8 +9,10 @@ import java.util.Map;
 public final class SnapshotCopies {
   private SnapshotCopies() {}
 
-  /** Returns a snapshot with these rules and this status, and without events, fencings and
-   * revisions. */
+  /**
+   * Returns a snapshot with these rules and this status, and without events, fencings and
+   * revisions.
+   */
   public static ClusterStateSnapshot withoutHistory(
       ClusterStateSnapshot snapshot, Map<String, String> rules, ReportedClusterStatus status) {
     return new ClusterStateSnapshot(

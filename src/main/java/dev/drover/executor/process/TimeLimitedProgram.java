@@ -45,7 +45,12 @@ public final class TimeLimitedProgram {
    *
    * @param mustEnd is asked several times a second, on this thread, whether to kill the program
    */
-  public static Result run(List<String> command, byte[] input, Duration timeout, int maxCharacters, Predicate<ProcessHandle> mustEnd)
+  public static Result run(
+      List<String> command,
+      byte[] input,
+      Duration timeout,
+      int maxCharacters,
+      Predicate<ProcessHandle> mustEnd)
       throws IOException, InterruptedException {
     Path outputFile = Files.createTempFile("drover-run", ".txt");
     try {
@@ -72,7 +77,8 @@ public final class TimeLimitedProgram {
     }
   }
 
-  private static boolean awaitExit(Process process, Duration timeout, Predicate<ProcessHandle> mustEnd)
+  private static boolean awaitExit(
+      Process process, Duration timeout, Predicate<ProcessHandle> mustEnd)
       throws InterruptedException {
     long end = System.nanoTime() + timeout.toNanos();
     for (long left = timeout.toNanos(); left > 0; left = end - System.nanoTime()) {

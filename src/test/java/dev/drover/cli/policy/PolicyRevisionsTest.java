@@ -82,7 +82,7 @@ class PolicyRevisionsTest {
   @Test
   void revisionIsNamedEverywhereAndOutlastsItsLeader() throws Exception {
     String first = apply("a", "--message", "a is 100% `slow`");
-    String second = apply("a b");
+    String second = apply("a b", "--force");
     awaitWebOn("c");
 
     assertThat(succeed("policy", "show")).contains("Revision " + second + ", applied by ann at 20");
@@ -148,7 +148,7 @@ class PolicyRevisionsTest {
   @Test
   void rollbackLoadsStoredRulesWhileTheCurrentOnesFail() throws Exception {
     apply("a");
-    apply("a b");
+    apply("a b", "--force");
     awaitWebOn("c");
     outdated.add("a");
     failing.add("a b");
@@ -165,7 +165,7 @@ class PolicyRevisionsTest {
   @Test
   void backupBringsItsRevisionsToANewCluster(@TempDir Path rebuilt) throws Exception {
     String first = apply("a", "--message", "the first");
-    String second = apply("a b");
+    String second = apply("a b", "--force");
     String backup = folder.resolve("backup.tar.gz").toString();
     succeed("cluster", "backup", backup);
     stop();
@@ -197,7 +197,7 @@ class PolicyRevisionsTest {
   @Test
   void membersThatHaveForgottenRevisionsGetThemBack() throws Exception {
     apply("a", "--message", "the first");
-    apply("a b", "--message", "the second");
+    apply("a b", "--force", "--message", "the second");
     awaitWebOn("c");
     PolicyHistory complete = historyOn("a");
     String leader = leader();

@@ -38,6 +38,7 @@ class CommandPermissionsTest {
       administer: fence-confirm node-stop ticket-set ticket-plan policy-plan policy-apply state-export agent
       operate: checks-run
       administer: policy-check-stored policy-restore
+      administer: policy-apply-with-message policy-plan-stored policy-restore-revision
       administer: checks-try
       read: nodes-show readiness
       operate: outage-plan switchover switchover-show restart restart-show

@@ -105,7 +105,7 @@ class FailingPolicyTest {
   @Test
   void checksOfAPolicyRunInASeparateProcess() {
     try (ScriptedCluster cluster = start()) {
-      trialCommand = List.of("sh", "-c", "echo no memory for $0; exit 1");
+      trialCommand = List.of("sh", "-c", "echo no memory for $0; exit 65");
       String changed = cluster.configuration().replace("priority: 10", "priority: 11");
 
       assertThat(cluster.send("config-verify", Map.of()).text())

@@ -218,9 +218,10 @@ class PolicyDeploymentTest {
 
   private static void leaveWhileMemberWaits(
       ScriptedCluster cluster, String member, OperatorRequest request) {
+    String follower = cluster.awaitFollower();
     cluster.machine(member).process().threads.pauseThread("rules");
     cluster.simulation.operator.sendAndLeave(
-        cluster.awaitFollower(), request.encode(), Duration.ofSeconds(2));
+        follower, request.encode(), Duration.ofSeconds(2));
     cluster.runFor(Duration.ofSeconds(4));
     cluster.machine(member).process().threads.resume();
     cluster.runFor(Duration.ofSeconds(4));
