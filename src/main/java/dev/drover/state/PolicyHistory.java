@@ -1,11 +1,9 @@
 package dev.drover.state;
 
-import dev.drover.format.Sha256;
 import dev.drover.state.ClusterStateSnapshot.ClusterEvent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -113,13 +111,11 @@ public record PolicyHistory(List<PolicyRevision> revisions) {
 
   /** Returns a short text by which two members find out whether their histories are the same. */
   public String digest() {
-    String lines =
-        revisions.stream()
+    return revisions.stream()
             .map(each ->
                 "%s %s %s %s"
                     .formatted(each.fingerprint(), each.time(), each.author(), each.message()))
             .collect(Collectors.joining("\n"));
-    return HexFormat.of().formatHex(Sha256.of(lines));
   }
 
   private static PolicyHistory withinLimits(List<PolicyRevision> all) {

@@ -1,10 +1,8 @@
 package dev.drover.state;
 
-import dev.drover.format.Sha256;
 import dev.drover.rules.source.StoredRules;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -30,7 +28,6 @@ public record PolicyRevision(
   public static final String BUILT_IN = "built-in";
 
   private static final int MAX_MESSAGE_LENGTH = 200;
-  private static final int FINGERPRINT_BYTES = 5;
 
   public PolicyRevision {
     files = Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(files)));
@@ -41,15 +38,9 @@ public record PolicyRevision(
     return fingerprintOf(files);
   }
 
-  /** Returns the name of some rules, which depends only on what their user has written. */
+  /** Returns the name of some rules. */
   public static String fingerprintOf(Map<String, String> files) {
-    if (files.isEmpty()) {
-      return BUILT_IN;
-    }
-    StringBuilder content = new StringBuilder();
-    new TreeMap<>(new StoredRules(files).withoutStamp().toFiles())
-        .forEach((path, text) -> content.append(path).append('\0').append(text).append('\0'));
-    return HexFormat.of().formatHex(Sha256.of(content.toString()), 0, FINGERPRINT_BYTES);
+    return files.isEmpty() ? BUILT_IN : new StoredRules(files).fingerprint();
   }
 
   /**

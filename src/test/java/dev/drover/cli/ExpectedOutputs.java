@@ -63,7 +63,7 @@ final class ExpectedOutputs {
       policy apply: all members use these rules
       policy export: Saved
       policy history: (current)
-      policy rollback: revision
+      policy rollback: Rollback to revision built-in
       policy init: drover test --rules
       policy show: The cluster uses
       policy upgrade: rules

@@ -184,6 +184,9 @@ class LiveCommandTreeTest {
       // The device is the only one of its node.
       words.add("--force");
     }
+    if (example.text().contains("policy rollback")) {
+      assertRun("revision", "policy", "apply", folder.resolve("my-rules").toString());
+    }
     if (words.contains(EXAMPLE_INDEX)) {
       String checkpoints = assertRun("-", "config", "checkpoint");
       words.replaceAll(word ->

@@ -60,11 +60,11 @@ public final class PolicyCommand extends CommandWithSubcommands {
       description = {
         "Replace the rules of a running cluster.",
         "The command first prints which decisions change, both now and after a node failure.",
-        "Every member tests the new rules. If a member rejects them or is unreachable, nothing changes."
+        "The leader tests the new rules, and every member loads them. If a member rejects them or is unreachable, nothing changes."
       },
       footer = {
         "  drover policy apply my-rules",
-        "  drover policy apply --message 'Prefer fast disks' my-rules",
+        "  drover policy apply --message=ticket-42 my-rules",
         "  drover policy apply --built-in"
       })
   int apply(

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Return a running cluster to an earlier revision of its rules, even if the current rules fail.",
       "The command first prints which decisions change, both now and after a node failure.",
-      "Every member tests the revision. If a member rejects it or is unreachable, nothing changes."
+      "The leader tests the revision, and every member loads it. If a member rejects it or is unreachable, nothing changes."
     },
     footer = {"  drover policy rollback --dry-run", "  drover policy rollback built-in"})
 final class PolicyRollbackCommand implements Callable<Integer> {

@@ -1,8 +1,10 @@
 package dev.drover.rules.source;
 
+import dev.drover.format.Sha256;
 import dev.drover.model.status.GuardedResources;
 import dev.drover.rules.source.RuleFolder.RuleFile;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,6 +24,8 @@ public record StoredRules(Map<String, String> entries) {
    * keep the files with this suffix.
    */
   private static final String STAMP_KEY = ".release.drl";
+
+  private static final int FINGERPRINT_BYTES = 5;
 
   /** Creates the stored form of a directory's files. */
   public static StoredRules ofFiles(Map<String, String> files) {
@@ -56,6 +60,13 @@ public record StoredRules(Map<String, String> entries) {
   /** Returns the release that accepted these rules; empty if it is not recorded. */
   public Optional<String> stamp() {
     return Optional.ofNullable(entries.get(STAMP_KEY)).map(text -> text.replace("//", "").strip());
+  }
+
+  /** Returns a short hash of the paths and texts that the user has written. */
+  public String fingerprint() {
+    StringBuilder content = new StringBuilder();
+    withoutStamp().toFiles().forEach((path, text) -> content.append(path + '\0' + text + '\0'));
+    return HexFormat.of().formatHex(Sha256.of(content.toString()), 0, FINGERPRINT_BYTES);
   }
 
   public boolean isBuiltIn() {
