@@ -112,10 +112,9 @@ public record PolicyHistory(List<PolicyRevision> revisions) {
   /** Returns a short text by which two members find out whether their histories are the same. */
   public String digest() {
     return revisions.stream()
-            .map(each ->
-                "%s %s %s %s"
-                    .formatted(each.fingerprint(), each.time(), each.author(), each.message()))
-            .collect(Collectors.joining("\n"));
+        .map(each ->
+            "%s %s %s %s".formatted(each.fingerprint(), each.time(), each.author(), each.message()))
+        .collect(Collectors.joining("\n"));
   }
 
   private static PolicyHistory withinLimits(List<PolicyRevision> all) {

@@ -9,7 +9,11 @@ import org.junit.jupiter.api.Test;
 class TimeLimitedProgramTest {
   private static String print(String format, int maxCharacters) throws Exception {
     return TimeLimitedProgram.run(
-            List.of("printf", format), new byte[0], Duration.ofMinutes(1), maxCharacters, process -> false)
+            List.of("printf", format),
+            new byte[0],
+            Duration.ofMinutes(1),
+            maxCharacters,
+            process -> false)
         .output();
   }
 

@@ -220,8 +220,7 @@ class PolicyDeploymentTest {
       ScriptedCluster cluster, String member, OperatorRequest request) {
     String follower = cluster.awaitFollower();
     cluster.machine(member).process().threads.pauseThread("rules");
-    cluster.simulation.operator.sendAndLeave(
-        follower, request.encode(), Duration.ofSeconds(2));
+    cluster.simulation.operator.sendAndLeave(follower, request.encode(), Duration.ofSeconds(2));
     cluster.runFor(Duration.ofSeconds(4));
     cluster.machine(member).process().threads.resume();
     cluster.runFor(Duration.ofSeconds(4));
