@@ -7,6 +7,7 @@ import dev.drover.executor.process.DaemonPriority;
 import dev.drover.format.DurableFiles;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.rules.compiler.CompiledRules;
 import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.StageNames;
 import dev.drover.rules.source.StoredRules;
@@ -46,6 +47,17 @@ public final class PlannerLoader {
      */
     default TransitionPlanner loadAccepted(Path folder, Consumer<String> onWarning) {
       return load(folder);
+    }
+
+    /**
+     * Loads rules for a change, in which the members share their classes.
+     *
+     * @param received what the leader has compiled
+     */
+    default LoadedRules loadShared(
+        Path folder, RulesOrigin origin, List<CompiledRules> received, Consumer<String> onWarning) {
+      return new LoadedRules(
+          origin == RulesOrigin.NEW ? load(folder) : loadAccepted(folder, onWarning), List.of());
     }
 
     /**
@@ -118,21 +130,32 @@ public final class PlannerLoader {
   }
 
   private TransitionPlanner loadWithWarnings(Map<String, String> files) {
-    return load(
-        files,
-        folder ->
-            ruleLoader.loadAccepted(
-                folder,
-                warning -> daemonLogger.warn("the rules in use have a problem: " + warning)));
+    return loadWith(files, folder -> ruleLoader.loadAccepted(folder, this::logProblem));
+  }
+
+  private void logProblem(String warning) {
+    daemonLogger.warn("the rules in use have a problem: " + warning);
   }
 
   /**
-   * Loads rules that an operator wants the cluster to accept.
+   * Loads a user's rules for a change, in which the members share their classes.
+   *
+   * @param received what the leader has compiled
+   * @throws IllegalArgumentException if the rules are invalid
+   */
+  public LoadedRules loadShared(
+      Map<String, String> files, RulesOrigin origin, List<CompiledRules> received) {
+    return loadOwn(
+        files, folder -> ruleLoader.loadShared(folder, origin, received, this::logProblem));
+  }
+
+  /**
+   * Loads rules as strictly as their origin requires.
    *
    * @throws IllegalArgumentException if the rules are invalid
    */
-  public TransitionPlanner loadNew(Map<String, String> files) {
-    return load(files, ruleLoader::load);
+  TransitionPlanner load(Map<String, String> files, RulesOrigin origin) {
+    return origin == RulesOrigin.NEW ? loadWith(files, ruleLoader::load) : loadAccepted(files);
   }
 
   /**
@@ -156,11 +179,16 @@ public final class PlannerLoader {
     }
   }
 
-  private TransitionPlanner load(
+  private TransitionPlanner loadWith(
       Map<String, String> files, Function<Path, TransitionPlanner> loader) {
     return files.isEmpty()
         ? loader.apply(shippedRules)
-        : DaemonPriority.computeWithout(() -> InMemoryRuleLoader.load(migrate(files), loader));
+        : loadOwn(files, folder -> new LoadedRules(loader.apply(folder), List.of())).planner();
+  }
+
+  private static LoadedRules loadOwn(
+      Map<String, String> files, Function<Path, LoadedRules> loader) {
+    return DaemonPriority.computeWithout(() -> InMemoryRuleLoader.load(migrate(files), loader));
   }
 
   /** New rules need this too, because a command or leader of the last release may send them. */
@@ -169,7 +197,7 @@ public final class PlannerLoader {
   }
 
   /**
-   * Tries rules that an operator wants the cluster to accept.
+   * Tries rules before the cluster uses them.
    *
    * @param snapshot the cluster as it is, with the new rules
    * @param state the state that the snapshot describes
@@ -177,23 +205,16 @@ public final class PlannerLoader {
    * @throws IllegalArgumentException if the rules fail to decide
    */
   public void tryRules(
-      ClusterStateSnapshot snapshot, ClusterState state, NodeLossRehearsal losses, Instant now) {
+      ClusterStateSnapshot snapshot,
+      RulesOrigin origin,
+      ClusterState state,
+      NodeLossRehearsal losses,
+      Instant now) {
     List<String> command = ruleLoader.trialCommand();
     if (command.isEmpty()) {
-      RulesTrial.tryDecisions(loadNew(snapshot.rules()), state, losses, now);
+      RulesTrial.tryDecisions(load(snapshot.rules(), origin), state, losses, now);
     } else {
-      RulesTrial.runInNewProcess(command, snapshot, losses);
-    }
-  }
-
-  /** Does the same as {@link #tryRules} for rules that a cluster has accepted before. */
-  public void tryAcceptedRules(
-      ClusterStateSnapshot snapshot, ClusterState state, NodeLossRehearsal losses, Instant now) {
-    List<String> command = ruleLoader.trialCommand();
-    if (command.isEmpty()) {
-      RulesTrial.tryDecisions(loadAccepted(snapshot.rules()), state, losses, now);
-    } else {
-      RulesTrial.runAcceptedInNewProcess(command, snapshot, losses);
+      RulesTrial.runInNewProcess(command, snapshot, origin, losses);
     }
   }
 
@@ -210,13 +231,14 @@ public final class PlannerLoader {
   public RulesChanges compareRules(
       ClusterStateSnapshot snapshot,
       Map<String, String> newRules,
+      RulesOrigin origin,
       ClusterState state,
       NodeLossRehearsal losses,
       Instant now) {
     List<String> command = ruleLoader.trialCommand();
     return command.isEmpty()
-        ? compareHere(snapshot.rules(), newRules, state, losses, now)
-        : RulesTrial.compareInNewProcess(command, snapshot, newRules, losses);
+        ? compareHere(snapshot.rules(), newRules, origin, state, losses, now)
+        : RulesTrial.compareInNewProcess(command, snapshot, newRules, origin, losses);
   }
 
   /** Returns whether rules have checks of their own, which run in a separate process. */
@@ -234,10 +256,11 @@ public final class PlannerLoader {
   RulesChanges compareHere(
       Map<String, String> presentRules,
       Map<String, String> newRules,
+      RulesOrigin origin,
       ClusterState state,
       NodeLossRehearsal losses,
       Instant now) {
-    TransitionPlanner proposed = loadNew(newRules);
+    TransitionPlanner proposed = load(newRules, origin);
     if (!newRules.isEmpty()) {
       RulesTrial.tryChecks(proposed, state, now);
     }
@@ -245,12 +268,7 @@ public final class PlannerLoader {
         new PresentRules(
             () -> presentRules.equals(newRules) ? proposed : loadAccepted(presentRules));
     RulesChanges changes = RulesComparison.compare(present, proposed, state, losses, now);
-    return present.failure == null
-        ? changes
-        : new RulesChanges(
-            "The current rules fail, so these are compared with the built-in rules: %s%n%s"
-                .formatted(present.failure, changes.text()),
-            changes.isHarmful());
+    return present.failure == null ? changes : changes.afterFailure(present.failure);
   }
 
   /**
@@ -296,14 +314,16 @@ public final class PlannerLoader {
      * @param load loads the rules of a directory
      * @throws IllegalArgumentException if the rules are invalid
      */
-    static TransitionPlanner load(
-        Map<String, String> files, Function<Path, TransitionPlanner> load) {
-      return loadFromTexts(files, folder -> loadFolder(folder, load));
+    static LoadedRules load(Map<String, String> files, Function<Path, LoadedRules> load) {
+      return loadFromTexts(
+          files,
+          folder -> {
+            LoadedRules loaded = load.apply(folder);
+            return new LoadedRules(limit(loaded.planner(), folder), loaded.compilations());
+          });
     }
 
-    private static TransitionPlanner loadFolder(
-        Path folder, Function<Path, TransitionPlanner> load) {
-      TransitionPlanner planner = load.apply(folder);
+    private static TransitionPlanner limit(TransitionPlanner planner, Path folder) {
       return (state, now) -> {
         try {
           return DecisionTimeLimit.decide(

@@ -4,6 +4,7 @@ import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
 import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.TrialTime;
 import dev.drover.transport.Admission;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.pki.CertificateIssuer;
@@ -140,7 +141,7 @@ public final class CommandSocketServer implements AutoCloseable {
               respond ->
                   handler.handleLocalCommand(
                       operator, certificateTime, command, respond, disconnection),
-              RESPONSE_TIMEOUT,
+              TrialTime.extend(RESPONSE_TIMEOUT, command.command()),
               client::hasLeft);
       if (response == null) {
         disconnection.complete(null);

@@ -229,6 +229,11 @@ public final class RuleCompiler {
     InvalidRulesException.throwIfAny(RuleLint.checkUniqueNames(folder));
   }
 
+  /** Returns whether classes, by their binary names, refer only to what rules may use. */
+  public static boolean usesOnlyAllowedClasses(Map<String, byte[]> classes) {
+    return ForbiddenReferenceCheck.allows(classes);
+  }
+
   /** Rejects too many rules before any time is spent on them. */
   public static void checkCount(RuleFolder folder) {
     if (RuleCatalogue.of(folder).rules().size() > MAX_RULES) {
@@ -345,6 +350,8 @@ public final class RuleCompiler {
       build(builder, files);
       builder.getErrors().stream().map(KnowledgeBuilderError::getMessage).forEach(errors::add);
       return errors.isEmpty() ? compileSources(builder, vocabulary, errors) : CompiledRules.NONE;
+    } catch (OutOfMemoryError noMistake) {
+      throw noMistake;
     } catch (Throwable failure) { // some invalid rules end the compiler with an Error
       errors.add(failure.toString());
       return CompiledRules.NONE;

@@ -3,10 +3,9 @@ package dev.drover.cli.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.change.ClusterBackup;
-import dev.drover.change.Polling;
 import dev.drover.cli.Drover;
+import dev.drover.cli.OlderLeader;
 import dev.drover.cli.common.SchedulerLoader.TransitionPlannerLoader;
-import dev.drover.client.ClusterAccess;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.TestScripts;
@@ -16,7 +15,6 @@ import dev.drover.daemon.simulation.ReportedVersions;
 import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.format.TextArchive;
 import dev.drover.levels.TestLevel;
-import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
@@ -25,11 +23,9 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -215,35 +211,6 @@ class RestoreOfStoredDataTest {
       "cluster", "restore", backup.toString(), "--site=" + folder.resolve("ann.yaml")
     };
     return Drover.run(new OlderLeader(cluster.access()), out, out, words) + "\n" + text;
-  }
-
-  /** Answers the verbs that 0.7.0 lacks as that release does. */
-  private record OlderLeader(ClusterAccess cluster) implements ClusterAccess {
-    private static final Set<String> NEW_VERBS = Set.of("policy-check-stored", "policy-restore");
-
-    @Override
-    public Channel connect(SiteConfiguration site) throws IOException {
-      Channel channel = cluster.connect(site);
-      return new Channel() {
-        @Override
-        public CommandResponse send(String verb, Map<String, String> arguments, Duration timeout)
-            throws IOException {
-          return NEW_VERBS.contains(verb)
-              ? CommandResponse.unknown(verb)
-              : channel.send(verb, arguments, timeout);
-        }
-
-        @Override
-        public void close() {
-          channel.close();
-        }
-      };
-    }
-
-    @Override
-    public Polling.Timer timer() {
-      return cluster.timer();
-    }
   }
 
   /** Compiles own rules as a real daemon does, but in this process, and each of them only once. */

@@ -1,7 +1,6 @@
 package dev.drover.cli.common;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +10,7 @@ import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.rules.NodeLossRehearsal;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
+import dev.drover.daemon.rules.RulesOrigin;
 import dev.drover.daemon.rules.RulesTrial;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.format.yaml.ClusterFiles;
@@ -66,7 +66,7 @@ class RulesTrialProcessTest {
     rules = AddedRules.withShippedRules();
     TimeLimitedProgram.Result endless = runTrial(rules);
     assertTrue(endless.hasExited(), "it ends in time");
-    assertEquals(1, endless.exitCode(), endless.output());
+    assertEquals(ExitCode.BAD_DATA.number(), endless.exitCode(), endless.output());
     assertTrue(endless.output().contains("1-assess/endless.drl:5"), endless.output());
     assertTrue(
         endless.output().contains("One more failure follows each failure"), endless.output());
@@ -113,12 +113,6 @@ class RulesTrialProcessTest {
     assertTrue(changes.isHarmful());
   }
 
-  @Test
-  void killedTrialIsExplainedByALackOfMemory() {
-    assertThatThrownBy(() -> compareBy("cat >/dev/null; kill -KILL $$"))
-        .hasMessageContaining("probably for lack of memory");
-  }
-
   /** Compares rules with a script in the place of the trial. */
   private static RulesChanges compareBy(String script) {
     PlannerLoader.RuleLoader scripted =
@@ -141,6 +135,7 @@ class RulesTrialProcessTest {
     return loader.compareRules(
         empty,
         Map.of(),
+        RulesOrigin.NEW,
         RulesTrial.readState(empty),
         new NodeLossRehearsal(List.of("a"), List.of()),
         Instant.EPOCH);

@@ -1,18 +1,13 @@
 package dev.drover.daemon.command.changes;
 
-import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.LogEntryAppender;
+import dev.drover.daemon.command.changes.RulesTrialHandler.Candidate;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.messaging.PendingRequests;
-import dev.drover.daemon.rules.ClusterRules;
-import dev.drover.daemon.rules.NodeLossRehearsal;
-import dev.drover.daemon.rules.PlannerLoader;
-import dev.drover.daemon.rules.RulesComparison.RulesChanges;
-import dev.drover.daemon.rules.RulesTrial;
+import dev.drover.daemon.rules.RulesOrigin;
 import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.MemberRequest;
@@ -20,82 +15,49 @@ import dev.drover.protocol.MemberRequest.CompileRules;
 import dev.drover.protocol.MemberRequest.CompileStoredRules;
 import dev.drover.protocol.OperatorRequest.ApplyRules;
 import dev.drover.protocol.OperatorRequest.CheckStoredRules;
-import dev.drover.protocol.OperatorRequest.PreviewRules;
+import dev.drover.protocol.OperatorRequest.RestoreRevision;
 import dev.drover.protocol.OperatorRequest.RestoreRules;
+import dev.drover.rules.CompiledPolicy;
 import dev.drover.state.LogEntry;
-import dev.drover.transport.peer.SiteConfiguration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /**
  * Has every member compile new rules, then switches the cluster to them at one log index. On the
  * event loop only.
  */
 public final class RulesUpdateHandler {
+  private static final String SKIP_HINT =
+      "use `--skip-offline` to apply them anyway; a member that cannot load them later reports that in `drover status`";
+
+  /** Leaves room in a message for the rules. Otherwise each member compiles them itself. */
+  private static final int MAX_SHARED_CHARACTERS = 4 << 20;
 
   private final NodeContext context;
-  private final ReplicatedState replicatedState;
-  private final ClusterRules rules;
-  private final PlannerLoader plannerLoader;
+  private final RulesTrialHandler trials;
   private final NodeProtocolVersions protocolVersions;
   private final ReachableNodes reachableNodes;
   private final PendingRequests pendingRequests;
   private final LogEntryAppender logEntryAppender;
-  private final PreviewedRules previewed;
 
   public RulesUpdateHandler(
       NodeContext context,
-      ReplicatedState replicatedState,
-      ClusterRules rules,
-      PlannerLoader plannerLoader,
+      RulesTrialHandler trials,
       NodeProtocolVersions protocolVersions,
       ReachableNodes reachableNodes,
       PendingRequests pendingRequests,
-      LogEntryAppender logEntryAppender,
-      PreviewedRules previewed) {
+      LogEntryAppender logEntryAppender) {
     this.context = context;
-    this.replicatedState = replicatedState;
-    this.rules = rules;
-    this.plannerLoader = plannerLoader;
+    this.trials = trials;
     this.protocolVersions = protocolVersions;
     this.reachableNodes = reachableNodes;
     this.pendingRequests = pendingRequests;
     this.logEntryAppender = logEntryAppender;
-    this.previewed = previewed;
-  }
-
-  /**
-   * Responds with the decisions that new rules would change. If that harms a service, the response
-   * is a rejection, unless the operator accepts it.
-   */
-  public void preview(PreviewRules command, LeaderCommandContext request) {
-    ReplicatedState.View view = replicatedState.current();
-    Instant now = context.clock().instant();
-    startOnOwnThread(
-        () -> {
-          RulesChanges changes =
-              plannerLoader.compareRules(
-                  view.snapshot(), command.files(), view.state(), rehearsal(), now);
-          CommandResponse response =
-              changes.isHarmful() && !command.isForced()
-                  ? CommandResponse.rejected(
-                      changes.text() + "\nhint: use `--force` to apply them anyway")
-                  : CommandResponse.ok(changes.text());
-          return () -> {
-            previewed.remember(command.files(), view.snapshot());
-            request.respond(response);
-          };
-        },
-        problem -> request.respond(CommandResponse.invalid(problem)));
   }
 
   private Optional<CommandResponse> rejectIfMemberIsTooOld() {
@@ -106,37 +68,30 @@ public final class RulesUpdateHandler {
 
   /** Changes the rules once every member has compiled them. */
   public void apply(ApplyRules command, LeaderCommandContext request) {
-    String hint =
-        "use `--skip-offline` to apply them anyway; a member that cannot load them later reports that in `drover status`";
-    if (areMembersReady(command.skipsMissingMembers(), hint, request)) {
-      compileOnMembers(
-          member -> new CompileRules(command.files()),
-          request,
-          () -> append(command.files(), command.expectedIndex(), request));
+    if (areMembersReady(command.skipsMissingMembers(), SKIP_HINT, request)) {
+      compileOnMembers(command.files(), RulesOrigin.NEW, request, () -> append(command, request));
     }
   }
 
   /** Responds whether every member can use the rules of a backup, and changes nothing. */
   public void check(CheckStoredRules command, LeaderCommandContext request) {
-    compileStoredOnMembers(command.files(), request, () -> request.respondOk(""));
-  }
-
-  /** Stores the rules of a backup as they are, so that every release reads what it would have. */
-  public void restore(RestoreRules command, LeaderCommandContext request) {
-    compileStoredOnMembers(command.files(), request, () -> append(command.files(), -1, request));
-  }
-
-  private void compileStoredOnMembers(
-      Map<String, String> files, LeaderCommandContext request, Runnable onCompiled) {
     if (areMembersReady(false, "start it, or remove it from the cluster", request)) {
-      compileOnMembers(
-          member ->
-              protocolVersions.hasReportedOlder(member, Capability.STORED_RULES)
-                  ? new CompileRules(files)
-                  : new CompileStoredRules(files),
-          request,
-          onCompiled);
+      compileOnMembers(command.files(), RulesOrigin.STORED, request, () -> request.respondOk(""));
     }
+  }
+
+  /** Stores earlier rules as they are, so that every release reads what it would have. */
+  public void restore(RestoreRules command, LeaderCommandContext request) {
+    ApplyRules change = command.change();
+    if (areMembersReady(change.skipsMissingMembers(), SKIP_HINT, request)) {
+      compileOnMembers(change.files(), RulesOrigin.STORED, request, () -> append(change, request));
+    }
+  }
+
+  /** Adds a revision to the history. Its rules are only checked if a rollback applies them. */
+  public void restoreRevision(RestoreRevision command, LeaderCommandContext request) {
+    logEntryAppender.append(
+        LogEntry.RulesChange.addingToHistory(command.revision()), request.respond());
   }
 
   /**
@@ -153,7 +108,7 @@ public final class RulesUpdateHandler {
     }
     Set<String> reachable = reachableNodes.names();
     List<String> missingMembers =
-        members().stream().filter(member -> !reachable.contains(member)).sorted().toList();
+        trials.members().stream().filter(member -> !reachable.contains(member)).sorted().toList();
     if (!skipsMissingMembers && !missingMembers.isEmpty()) {
       request.respond(
           CommandResponse.unavailable(
@@ -164,133 +119,104 @@ public final class RulesUpdateHandler {
     return true;
   }
 
-  /** Asks each reachable member, and responds with their problems if there are any. */
+  /**
+   * Tries rules here, then asks each other member that is reachable now, and responds with the
+   * problems if there are any.
+   */
   private void compileOnMembers(
-      Function<String, MemberRequest> question, LeaderCommandContext request, Runnable onCompiled) {
-    List<String> reachableMembers =
-        members().stream().filter(reachableNodes.names()::contains).sorted().toList();
-    List<String> problems = new ArrayList<>();
-    int[] outstanding = {reachableMembers.size()};
-    for (String member : reachableMembers) {
-      pendingRequests.send(
+      Map<String, String> files,
+      RulesOrigin origin,
+      LeaderCommandContext request,
+      Runnable onCompiled) {
+    List<String> followers =
+        trials.members().stream()
+            .filter(member -> !member.equals(context.node()))
+            .filter(reachableNodes.names()::contains)
+            .sorted()
+            .toList();
+    trials.load(
+        new Candidate(files, origin, null),
+        request.disconnection(),
+        compiled -> {
+          boolean fits = compiled.toText().length() <= MAX_SHARED_CHARACTERS;
+          askFollowers(
+              followers, new Candidate(files, origin, fits ? compiled : null), request, onCompiled);
+        },
+        failure -> request.respond(failure.withText(context.node() + ": " + failure.text())));
+  }
+
+  private void askFollowers(
+      List<String> followers,
+      Candidate candidate,
+      LeaderCommandContext request,
+      Runnable onCompiled) {
+    Map<String, CommandResponse> responses = new TreeMap<>();
+    Runnable finishIfComplete =
+        () -> {
+          if (responses.size() == followers.size() && !request.disconnection().isDone()) {
+            combineFailures(responses).ifPresentOrElse(request.respond(), onCompiled);
+          }
+        };
+    if (followers.isEmpty()) {
+      finishIfComplete.run();
+    }
+    for (String member : followers) {
+      ask(
           member,
-          question.apply(member).sentFor(request.requestedBy()),
+          candidate,
+          request,
           response -> {
-            if (response.exitCode() != CommandResponse.OK) {
-              problems.add(member + ": " + response.text());
-            }
-            if (--outstanding[0] > 0) {
-              return;
-            }
-            if (problems.isEmpty()) {
-              onCompiled.run();
-            } else {
-              request.respond(CommandResponse.invalid(String.join("\n", problems)));
-            }
+            responses.put(member, response);
+            finishIfComplete.run();
           });
     }
   }
 
-  private void append(Map<String, String> files, long expectedIndex, LeaderCommandContext request) {
+  private void ask(
+      String member,
+      Candidate candidate,
+      LeaderCommandContext request,
+      Consumer<CommandResponse> respond) {
+    CompiledPolicy tried =
+        protocolVersions.isUnderstoodBy(member, Capability.SHARED_TRIAL) ? candidate.tried() : null;
+    boolean isNew =
+        candidate.origin() == RulesOrigin.NEW
+            || protocolVersions.hasReportedOlder(member, Capability.STORED_RULES);
+    MemberRequest question =
+        isNew
+            ? new CompileRules(candidate.files(), tried)
+            : new CompileStoredRules(candidate.files(), tried);
+    long number = pendingRequests.send(member, question.sentFor(request.requestedBy()), respond);
+    context
+        .loop()
+        .whenComplete(
+            request.disconnection(),
+            left -> pendingRequests.withdraw(context.node(), member, number));
+  }
+
+  /** Invalid rules have the lowest exit code, which wins because no retry would help. */
+  private static Optional<CommandResponse> combineFailures(Map<String, CommandResponse> byMember) {
+    Map<String, CommandResponse> failures = new TreeMap<>(byMember);
+    failures.values().removeIf(CommandResponse::succeeded);
+    String text =
+        failures.entrySet().stream()
+            .map(failure -> failure.getKey() + ": " + failure.getValue().text())
+            .collect(Collectors.joining("\n"));
+    return failures.values().stream()
+        .map(CommandResponse::exitCode)
+        .min(Integer::compare)
+        .map(exitCode -> CommandResponse.of(exitCode, text));
+  }
+
+  private void append(ApplyRules change, LeaderCommandContext request) {
     logEntryAppender.append(
         new LogEntry.RulesChange(
-            expectedIndex, files, request.requestedBy(), context.currentTimeMillis()),
+            change.expectedIndex(),
+            change.files(),
+            request.requestedBy(),
+            context.currentTimeMillis(),
+            change.message(),
+            null),
         request.respond());
-  }
-
-  /**
-   * Tries and compiles rules on a thread of their own.
-   *
-   * @param onFinished receives the problem on the event loop; null if the rules are valid
-   */
-  public void compile(Map<String, String> files, Consumer<@Nullable String> onFinished) {
-    Instant now = context.clock().instant();
-    ReplicatedState.View view = replicatedState.current();
-    // A preview has time for fewer worker nodes than a trial.
-    boolean wasTried =
-        previewed.includes(files, view.snapshot()) && context.site().workerNodes().isEmpty();
-    loadAndKeep(
-        files,
-        () -> {
-          if (!wasTried) {
-            plannerLoader.tryRules(
-                RulesTrial.withRules(view.snapshot(), files), view.state(), rehearsal(), now);
-          }
-          return plannerLoader.loadNew(files);
-        },
-        rules::keepCompiled,
-        onFinished);
-  }
-
-  /** Does the same as {@link #compile} for rules that a cluster has accepted before. */
-  public void compileStored(Map<String, String> files, Consumer<@Nullable String> onFinished) {
-    Instant now = context.clock().instant();
-    ReplicatedState.View view = replicatedState.current();
-    loadAndKeep(
-        files,
-        () -> {
-          plannerLoader.tryAcceptedRules(
-              RulesTrial.withRules(view.snapshot(), files), view.state(), rehearsal(), now);
-          return plannerLoader.loadAccepted(files);
-        },
-        rules::keepRestorable,
-        onFinished);
-  }
-
-  private void loadAndKeep(
-      Map<String, String> files,
-      Supplier<TransitionPlanner> load,
-      BiConsumer<Map<String, String>, TransitionPlanner> keep,
-      Consumer<@Nullable String> onFinished) {
-    Instant now = context.clock().instant();
-    ReplicatedState.View view = replicatedState.current();
-    startOnOwnThread(
-        () -> {
-          TransitionPlanner planner = files.isEmpty() ? rules.builtInPlanner() : load.get();
-          if (MigrationHandler.isDisregarded(planner, view.state(), now)) {
-            throw new IllegalArgumentException(MigrationHandler.DISREGARDED);
-          }
-          return () -> {
-            keep.accept(files, planner);
-            onFinished.accept(null);
-          };
-        },
-        onFinished::accept);
-  }
-
-  /**
-   * Loads or tries rules on a thread of their own.
-   *
-   * @param work returns what is done with its result on the event loop
-   * @param onProblem receives the problem on the event loop if the work fails
-   */
-  private void startOnOwnThread(Supplier<Runnable> work, Consumer<String> onProblem) {
-    context
-        .machine()
-        .newThread("rules")
-        .execute(() -> {
-          Runnable next;
-          try {
-            next = work.get();
-          } catch (RuntimeException invalid) {
-            next = () -> onProblem.accept(String.valueOf(invalid.getMessage()));
-          } catch (Throwable error) {
-            // For example, rules may be nested too deeply for the compiler's stack.
-            next = () -> onProblem.accept("the compiler exited with " + error);
-          }
-          context.loop().execute(next);
-        });
-  }
-
-  private NodeLossRehearsal rehearsal() {
-    return new NodeLossRehearsal(members(), context.site().workerNodes());
-  }
-
-  /** Returns the members that decide, which witnesses do not. */
-  private List<String> members() {
-    return context.site().members().stream()
-        .filter(member -> !member.isWitness())
-        .map(SiteConfiguration.Member::name)
-        .toList();
   }
 }

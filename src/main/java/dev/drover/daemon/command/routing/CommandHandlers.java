@@ -21,10 +21,12 @@ import dev.drover.daemon.command.changes.EndedOverrideRemover;
 import dev.drover.daemon.command.changes.FileDefaultsStarter;
 import dev.drover.daemon.command.changes.LocationCommandHandler;
 import dev.drover.daemon.command.changes.MigrationHandler;
-import dev.drover.daemon.command.changes.PreviewedRules;
+import dev.drover.daemon.command.changes.PolicyHistoryRepair;
 import dev.drover.daemon.command.changes.ReadinessHandler;
 import dev.drover.daemon.command.changes.RestartFinisher;
 import dev.drover.daemon.command.changes.RestartHandler;
+import dev.drover.daemon.command.changes.RulesTrialHandler;
+import dev.drover.daemon.command.changes.RulesTrialHandler.Candidate;
 import dev.drover.daemon.command.changes.RulesUpdateHandler;
 import dev.drover.daemon.command.changes.SwitchoverFinisher;
 import dev.drover.daemon.command.changes.SwitchoverHandler;
@@ -61,6 +63,7 @@ import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.noquorum.ElectingMajority;
 import dev.drover.daemon.pair.PowerOffConfirmation;
 import dev.drover.daemon.rules.ClusterRules;
+import dev.drover.daemon.rules.RulesOrigin;
 import dev.drover.daemon.signer.SkipWaitHandler;
 import dev.drover.protocol.ArgumentBinding;
 import dev.drover.protocol.ClusterMessage.CommandRequest;
@@ -75,13 +78,14 @@ import dev.drover.protocol.MemberRequest.RecordDeviceTest;
 import dev.drover.protocol.MemberRequest.ShowCondition;
 import dev.drover.protocol.MemberRequest.ShowFollowedLeader;
 import dev.drover.protocol.MemberRequest.ShowOwnState;
+import dev.drover.protocol.MemberRequest.ShowPolicyHistory;
 import dev.drover.protocol.MemberRequest.StopDaemon;
 import dev.drover.protocol.MemberRequests;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
 import dev.drover.protocol.OperatorRequest.TestDevice;
 import dev.drover.protocol.ResponseData;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Creates the handlers of one member, to which {@link CommandTable} assigns the commands. */
 final class CommandHandlers {
@@ -99,7 +103,9 @@ final class CommandHandlers {
   final LocationCommandHandler locations;
   final SwitchoverHandler switchovers;
   final RestartHandler restarts;
+  final RulesTrialHandler rulesTrials;
   final RulesUpdateHandler rulesUpdate;
+  private final PolicyHistoryRepair policyHistory;
   private final ClusterRules clusterRules;
   final CleanupHandler cleanup;
   final CheckTrialHandler checkTrials;
@@ -182,17 +188,15 @@ final class CommandHandlers {
             verification,
             locations,
             migration);
+    rulesTrials = new RulesTrialHandler(context, replicatedState, rules);
     rulesUpdate =
         new RulesUpdateHandler(
             context,
-            replicatedState,
-            rules,
-            rules.loader(),
+            rulesTrials,
             versions,
             reachableNodes,
             dependencies.messaging().pendingRequests(),
-            appender,
-            new PreviewedRules(context.monotonicClock()));
+            appender);
     cleanup = new CleanupHandler(context.clock(), rules);
     checkTrials = new CheckTrialHandler(context, stored, rules, survey, queryThread);
     eligibility = new EligibilityCommandHandler(stored, leadership.eligibility());
@@ -225,6 +229,8 @@ final class CommandHandlers {
             replicatedState,
             reachableNodes);
     agentCatalogue = new AgentCatalogueHandler(survey);
+    policyHistory = new PolicyHistoryRepair(dependencies, appender);
+    policyHistory.start();
     new FileDefaultsStarter(context, stored, () -> leadership.activeLeader() != null).start();
     new EndedOverrideRemover(
             context,
@@ -241,7 +247,8 @@ final class CommandHandlers {
         EventFormatter.toResponse(replicatedState.current().snapshot().events(), command));
   }
 
-  void answerMember(CommandRequest command, Consumer<CommandResponse> respond) {
+  void answerMember(
+      CommandRequest command, Consumer<CommandResponse> respond, Future<?> disconnection) {
     MemberRequest request = MemberRequests.read(command);
     if (request instanceof NodeQuestion question) {
       localNode.agentQuestions().handle(question, respond);
@@ -254,9 +261,13 @@ final class CommandHandlers {
     } else if (request instanceof ShowOwnState) {
       respond.accept(ownStates.answer());
     } else if (request instanceof CompileRules rules) {
-      rulesUpdate.compile(rules.files(), respondWithProblem(respond));
+      rulesTrials.answer(
+          new Candidate(rules.files(), RulesOrigin.NEW, rules.tried()), disconnection, respond);
     } else if (request instanceof CompileStoredRules rules) {
-      rulesUpdate.compileStored(rules.files(), respondWithProblem(respond));
+      rulesTrials.answer(
+          new Candidate(rules.files(), RulesOrigin.STORED, rules.tried()), disconnection, respond);
+    } else if (request instanceof ShowPolicyHistory question) {
+      respond.accept(policyHistory.answer(question));
     } else if (request instanceof ClientLeft notice) {
       clients.clientLeft(notice);
       respond.accept(CommandResponse.ok(""));
@@ -265,11 +276,6 @@ final class CommandHandlers {
     } else {
       respond.accept(CommandResponse.unknown(command.command()));
     }
-  }
-
-  private static Consumer<@Nullable String> respondWithProblem(Consumer<CommandResponse> respond) {
-    return problem ->
-        respond.accept(problem == null ? CommandResponse.ok("") : CommandResponse.invalid(problem));
   }
 
   private void showCondition(Consumer<CommandResponse> respond) {

@@ -36,6 +36,7 @@ import dev.drover.protocol.OperatorRequest.PredictOutages;
 import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.protocol.OperatorRequest.PreviewRules;
 import dev.drover.protocol.OperatorRequest.PreviewTicket;
+import dev.drover.protocol.OperatorRequest.RestoreRevision;
 import dev.drover.protocol.OperatorRequest.RestoreRules;
 import dev.drover.protocol.OperatorRequest.RunChecks;
 import dev.drover.protocol.OperatorRequest.SalvageLog;
@@ -64,6 +65,7 @@ import dev.drover.protocol.OperatorRequest.VerifyConfiguration;
 import dev.drover.transport.peer.OperatorRole;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -90,10 +92,19 @@ final class CommandTable {
       implements Command {}
 
   /** A command that the member carries out which receives it. */
-  record LocalCommand(
-      Permission permission,
-      Function<CommandHandlers, BiConsumer<CommandRequest, Consumer<CommandResponse>>> handler)
+  record LocalCommand(Permission permission, Function<CommandHandlers, LocalHandler> handler)
       implements Command {}
+
+  /** Carries out a {@link LocalCommand}. */
+  @FunctionalInterface
+  interface LocalHandler {
+    /**
+     * Handles a command.
+     *
+     * @param disconnection is done once the sender has left
+     */
+    void handle(CommandRequest command, Consumer<CommandResponse> respond, Future<?> disconnection);
+  }
 
   private static final Permission READ = arguments -> OperatorRole.READ;
   private static final Permission OPERATE = arguments -> OperatorRole.OPERATE;
@@ -197,11 +208,23 @@ final class CommandTable {
     onLeader(ContinueAlone.class, ADMINISTER, all -> all.eligibility::continueAlone);
     onLeader(PreviewTicket.class, ADMINISTER, all -> all.tickets::preview);
     onLeader(SetTicket.class, ADMINISTER, all -> all.tickets::set);
-    onLeader(PreviewRules.VERB, ADMINISTER, PreviewRules::read, all -> all.rulesUpdate::preview);
+    onLeader(PreviewRules.VERB, ADMINISTER, PreviewRules::read, all -> all.rulesTrials::preview);
     onLeader(
         CheckStoredRules.VERB, ADMINISTER, CheckStoredRules::read, all -> all.rulesUpdate::check);
     onLeader(RestoreRules.VERB, ADMINISTER, RestoreRules::read, all -> all.rulesUpdate::restore);
     onLeader(ApplyRules.VERB, ADMINISTER, ApplyRules::read, all -> all.rulesUpdate::apply);
+    onLeader(
+        ApplyRules.VERB_WITH_MESSAGE, ADMINISTER, ApplyRules::read, all -> all.rulesUpdate::apply);
+    onLeader(
+        PreviewRules.VERB_FOR_STORED,
+        ADMINISTER,
+        PreviewRules::read,
+        all -> all.rulesTrials::preview);
+    onLeader(
+        RestoreRevision.VERB,
+        ADMINISTER,
+        RestoreRevision::read,
+        all -> all.rulesUpdate::restoreRevision);
     onLeader(ShowState.class, OPERATE, all -> all.exporter::show);
     onLeader(ExportState.class, ADMINISTER, all -> all.exporter::export);
     onLeader(
@@ -214,7 +237,7 @@ final class CommandTable {
     onReceiver(SalvageLog.VERB, ADMINISTER, all -> all.logSalvage::salvage);
     onReceiver(TestDevice.VERB, OPERATE, all -> all::testDevice);
     for (String verb : MemberRequests.verbs()) {
-      onReceiver(verb, ADMINISTER, all -> all::answerMember);
+      COMMANDS.put(verb, new LocalCommand(ADMINISTER, all -> all::answerMember));
     }
   }
 
@@ -244,7 +267,12 @@ final class CommandTable {
       String verb,
       Permission permission,
       Function<CommandHandlers, BiConsumer<CommandRequest, Consumer<CommandResponse>>> handler) {
-    COMMANDS.put(verb, new LocalCommand(permission, handler));
+    COMMANDS.put(
+        verb,
+        new LocalCommand(
+            permission,
+            all ->
+                (command, respond, disconnection) -> handler.apply(all).accept(command, respond)));
   }
 
   /** Returns a command; null if it is unknown here, although a newer leader may know it. */
