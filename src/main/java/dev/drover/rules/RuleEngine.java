@@ -325,6 +325,13 @@ public final class RuleEngine {
     return folder.files().stream().filter(file -> !builtIn.contains(file.text())).toList();
   }
 
+  /** Returns an engine in which a rule never fires. Nothing is compiled for that. */
+  public RuleEngine withDisabled(RuleDescription rule) {
+    Predicate<String> fires =
+        name -> !RuleCoverage.belongsTo(name, rule) && settings.ruleFilter().test(name);
+    return withSettings(new RuleSession.SessionSettings(fires, settings.insertionOrder()));
+  }
+
   /** Returns the file and line of a rule. */
   public String positionOf(RuleDescription rule) {
     return folder.displayPath(rule.file()) + ":" + rule.line();

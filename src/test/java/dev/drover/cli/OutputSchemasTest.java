@@ -52,6 +52,23 @@ class OutputSchemasTest {
     assertThat(result.path("violations")).isNotEmpty();
   }
 
+  @Test
+  void comparisonMatches() throws IOException {
+    String baseline =
+        UNSAFE_CLUSTER.replace("on: node1", "on: node2").replace("Stopped", "Started");
+    Path file = Files.writeString(folder.resolve("baseline.yaml"), baseline);
+    JsonNode result =
+        runAndValidate(
+            "explore-against",
+            "explore",
+            "--against=" + file,
+            "--max-sequences=4",
+            "--output-dir=" + folder);
+    assertThat(result.path("result").asText()).isEqualTo("worse");
+    assertThat(result.at("/differences/0/causes/0/name").asText()).contains("target-role");
+    assertThat(result.at("/differences/0/before/scenario").asText()).endsWith(".yaml");
+  }
+
   private JsonNode runAndValidate(String schemaName, String... command) throws IOException {
     List<String> words = new ArrayList<>(List.of(command));
     words.add(Files.writeString(folder.resolve("cluster.yaml"), UNSAFE_CLUSTER).toString());

@@ -17,9 +17,9 @@ public enum Highlighter {
       "^ *passed:|(?<=scenario |scenarios |expectations )passed\\b",
       Colors.GREEN),
   EXPLORATION(
-      "^VIOLATION:|^STAYS DOWN:|^TOO LONG:|^FAILED:|\\bUNSAFE\\b",
+      "^VIOLATION:|^WORSE:|^STAYS DOWN:|^TOO LONG:|^FAILED:|\\bUNSAFE\\b",
       "^Not covered:|^INCOMPLETE:|^WARNING:|^A service stays down|\\b(?:stays down|blocked|impaired|keeps failing)(?= \\[)",
-      "^No violation",
+      "^No violation|^BETTER:",
       Colors.GREEN),
   STATUS(
       "^(?:One problem|\\d+ problems):|^Failed .*:$|(?<=[ (])(?:FAILED|UNCLEAN|OFFLINE|WITHOUT)\\b",

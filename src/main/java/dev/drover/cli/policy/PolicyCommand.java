@@ -51,7 +51,7 @@ public final class PolicyCommand extends CommandWithSubcommands {
       name = "apply",
       description = {
         "Replace the rules of a running cluster.",
-        "The command first prints which decisions change, both now and after a node failure.",
+        "The command first tries the same faults under the current and the new rules, as `explore --against` does, and prints the worst differences. `--built-in` does that only with `--dry-run`.",
         "Every member tests the new rules. If a member rejects them or is unreachable, nothing changes."
       },
       footer = {"  drover policy apply my-rules", "  drover policy apply --built-in"})
@@ -81,7 +81,7 @@ public final class PolicyCommand extends CommandWithSubcommands {
     int exitCode =
         isSkipped
             ? sender.print("The rules do not change.")
-            : deployment.run(sender, rules, folder);
+            : deployment.run(sender, site, rules, folder);
     if (output.isJson()) {
       boolean isApplied = exitCode == ExitCode.OK.number() && !isSkipped && !deployment.isDryRun();
       out.print(

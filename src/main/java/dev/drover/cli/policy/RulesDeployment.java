@@ -6,15 +6,22 @@ import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.ProgressOption;
 import dev.drover.cli.common.RuleWarnings;
+import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.common.UsageException;
+import dev.drover.cli.simulation.PolicyPreview;
 import dev.drover.daemon.rules.RulesTrial;
+import dev.drover.format.InputException;
+import dev.drover.model.DurationParser;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ApplyRules;
-import dev.drover.protocol.OperatorRequest.PreviewRules;
+import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.StoredRules;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,8 +42,16 @@ final class RulesDeployment {
 
   @Option(
       names = "--force",
-      description = "Apply the rules even if services stop or fencing changes.")
+      description =
+          "Apply the rules even if they cause a new lasting outage, fencing or violation, or could not be compared.")
   private boolean isForced;
+
+  @Option(
+      names = "--time-limit",
+      paramLabel = "TIME",
+      description =
+          "Stop the comparison with the current rules after this time (default: 2min). With `--force`, 0 skips it.")
+  private String timeLimit = "2min";
 
   @Mixin private ProgressOption progress = new ProgressOption();
 
@@ -58,34 +73,58 @@ final class RulesDeployment {
   }
 
   /** Applies the rules of a directory, with its warnings, or else the built-in rules. */
-  int run(CommandSender sender, StoredRules rules, @Nullable Path folder) throws IOException {
+  int run(CommandSender sender, SiteOption site, StoredRules rules, @Nullable Path folder)
+      throws IOException, InputException {
+    if (folder == null && !isDryRun) {
+      // The way back must be quick, and must work whatever the current rules do.
+      sender.print("The built-in rules are applied without a comparison.");
+      return apply(sender, rules, ANY_INDEX);
+    }
+    // The comparison takes a while, and says nothing about rules that others apply meanwhile.
+    long comparedIndex = isForced ? ANY_INDEX : PolicyCommand.fetchState(sender).rulesIndex();
     if (folder == null) {
-      return run(sender, rules, ANY_INDEX, () -> {});
+      return run(sender, site, rules, null, comparedIndex);
     }
     RuleWarnings.printIfManifestIsMissing(folder, sender.err());
     if (rules.isPolicy()) {
       checkNames(sender, folder);
     }
-    return run(sender, rules, ANY_INDEX, RuleWarnings.findInBackground(folder, sender.err()));
+    return run(sender, site, rules, folder, comparedIndex);
   }
 
   /**
-   * Prints which decisions the rules change, and applies them unless that is harmful.
+   * Prints which outcomes the rules change, and applies them unless that is dangerous.
    *
+   * @param folder the directory of the rules; null if they have none
    * @param expectedIndex the index of the rules that are to be replaced, or {@link #ANY_INDEX}
-   * @param printWarnings runs once the cluster has accepted the preview
    * @return the exit code
    */
-  int run(CommandSender sender, StoredRules rules, long expectedIndex, Runnable printWarnings)
-      throws IOException {
-    int previewExitCode = preview(sender, rules);
-    if (previewExitCode != ExitCode.OK.number() && (isDryRun || !isForced)) {
-      return previewExitCode;
-    }
+  int run(
+      CommandSender sender,
+      SiteOption site,
+      StoredRules rules,
+      @Nullable Path folder,
+      long expectedIndex)
+      throws IOException, InputException {
+    Runnable printWarnings =
+        folder == null ? () -> {} : RuleWarnings.findInBackground(folder, sender.err());
+    Optional<String> objection = preview(sender, site, rules, folder);
     printWarnings.run();
     if (isDryRun) {
+      objection.ifPresent(reason -> sender.warn(reason + ", so applying them needs `--force`"));
       return ExitCode.OK.number();
     }
+    if (objection.isPresent() && !isForced) {
+      return sender.print(
+          CommandResponse.rejected(
+              "nothing was changed: %s%nhint: use `--force` to apply them anyway"
+                  .formatted(objection.get())));
+    }
+    return apply(sender, rules, expectedIndex);
+  }
+
+  private int apply(CommandSender sender, StoredRules rules, long expectedIndex)
+      throws IOException {
     progress.begin("Trying and loading the rules on the members", sender.err());
     ApplyRules request = new ApplyRules(rules.entries(), expectedIndex, skipsMissing);
     long index = ClusterStore.requireCommitted(sender.send(request)).index();
@@ -93,10 +132,32 @@ final class RulesDeployment {
     return sender.print(members + " use these rules as of index " + index);
   }
 
-  /** Prints which decisions the rules change, unless the leader is too old to know. */
-  private int preview(CommandSender sender, StoredRules rules) throws IOException {
+  /** Prints the comparison with the current rules, and returns why they need {@code --force}. */
+  private Optional<String> preview(
+      CommandSender sender, SiteOption site, StoredRules rules, @Nullable Path folder)
+      throws IOException, InputException {
+    Duration limit = readTimeLimit();
+    if (limit.isZero()) {
+      return Optional.of("these rules were not compared with the current ones");
+    }
     progress.begin("Compiling the rules, and simulating their effect", sender.err());
-    CommandResponse response = sender.send(new PreviewRules(rules.entries(), isForced || isDryRun));
-    return sender.print(response);
+    PolicyPreview preview = new PolicyPreview(rules, folder, sender.printer().out(), sender.err());
+    try {
+      return preview.run(site, limit);
+    } catch (InvalidRulesException failure) {
+      if (isDryRun || !isForced) {
+        throw failure;
+      }
+      sender.warn("these rules fail in the comparison: " + failure.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private Duration readTimeLimit() {
+    return DurationParser.parseTyped(timeLimit)
+        .orElseThrow(() ->
+            new UsageException(
+                "found `%s`, expected --time-limit to be a duration such as `30s`"
+                    .formatted(timeLimit)));
   }
 }

@@ -5,6 +5,7 @@ import dev.drover.format.Prose;
 import dev.drover.simulator.exploration.Explorer;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Shows how far a search is: in one line of a terminal, otherwise in a new line now and then. */
@@ -15,6 +16,7 @@ final class ExplorationProgress implements Explorer.ProgressListener, AutoClosea
 
   private final PrintWriter err;
   private final Explorer.Limits limits;
+  private final String noun;
   private final Supplier<Duration> elapsed;
   private final boolean isTerminal;
   private Duration printedAt = Duration.ZERO;
@@ -28,13 +30,34 @@ final class ExplorationProgress implements Explorer.ProgressListener, AutoClosea
   /**
    * Creates a listener for a search that begins now.
    *
+   * @param noun what the search finds
    * @param elapsed the time since then
    */
-  ExplorationProgress(PrintWriter err, Explorer.Limits limits, Supplier<Duration> elapsed) {
+  ExplorationProgress(
+      PrintWriter err, Explorer.Limits limits, String noun, Supplier<Duration> elapsed) {
+    this.noun = noun;
     this.err = err;
     this.limits = limits;
     this.elapsed = elapsed;
     isTerminal = err instanceof ColorWriter;
+  }
+
+  /** Runs a search, shows its progress, and keeps the heap small meanwhile. */
+  static <T> T follow(
+      PrintWriter err,
+      Explorer.Limits limits,
+      String noun,
+      Function<Explorer.ProgressListener, T> search) {
+    long startNanos = System.nanoTime();
+    HeapGrowthLimiter heap = new HeapGrowthLimiter();
+    try (ExplorationProgress progress =
+        new ExplorationProgress(
+            err, limits, noun, () -> Duration.ofNanos(System.nanoTime() - startNanos))) {
+      return search.apply((length, done, total, findings) -> {
+        heap.check();
+        progress.progressed(length, done, total, findings);
+      });
+    }
   }
 
   @Override
@@ -54,7 +77,7 @@ final class ExplorationProgress implements Explorer.ProgressListener, AutoClosea
                   faults == 1 ? "single faults" : faults + " faults in a row",
                   done,
                   total,
-                  Prose.count(findings, "violation"),
+                  Prose.count(findings, noun),
                   describeTimeLeft(left, limits.time().minus(now)));
       err.print(isTerminal ? ERASE_LINE + line : line + "\n");
       err.flush();

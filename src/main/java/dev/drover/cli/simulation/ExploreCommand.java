@@ -10,18 +10,22 @@ import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
 import dev.drover.loading.LocalAgents;
 import dev.drover.model.DurationParser;
-import dev.drover.rules.source.RuleFolder;
+import dev.drover.simulator.exploration.Comparison;
 import dev.drover.simulator.exploration.Exploration;
 import dev.drover.simulator.exploration.Explorer;
 import dev.drover.simulator.page.ExplorationPage;
 import dev.drover.simulator.reader.InvariantsFile;
+import dev.drover.simulator.report.ComparisonJson;
+import dev.drover.simulator.report.ComparisonReport;
 import dev.drover.simulator.report.ExplorationJson;
 import dev.drover.simulator.report.ExplorationReport;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -39,10 +43,15 @@ import picocli.CommandLine.Spec;
     description = {
       "Try every sequence of faults, and report what each does to each service.",
       "The faults are simulated, also during transitions: lost and returning nodes, network splits, failing and hanging operations, and failing fencing. Each violation of a safety check or an invariant is written as a scenario. The report ends with the services that stay down, and the longest outage. The exit code is 1 after a violation, if a service avoidably stays down, or if the search is INCOMPLETE.",
+      "With `--against`, the same faults are tried on a baseline, and only the differences are printed, the worst first. The exit code is then 1 if an outcome is worse, or if the comparison is INCOMPLETE.",
       "Without a file, the command reads the state and the rules of the running cluster, and changes nothing."
     },
     sortOptions = false,
-    footer = {"  drover explore cluster.yaml", "  drover explore"})
+    footer = {
+      "  drover explore cluster.yaml",
+      "  drover explore cluster.yaml --rules my-rules --against built-in",
+      "  drover explore"
+    })
 public final class ExploreCommand implements Callable<Integer>, Watchable {
   private static final int MAX_FAULTS = 10;
   private static final int MAX_SEQUENCES = 5_000_000;
@@ -75,6 +84,18 @@ public final class ExploreCommand implements Callable<Integer>, Watchable {
   private @Nullable Path rulesFolder;
 
   @Option(
+      names = "--against",
+      paramLabel = "built-in|DIR|FILE",
+      description =
+          "Compare with the built-in rules, other rules, or another cluster file. Repeat it to name both rules and a file.")
+  private List<String> against = new ArrayList<>();
+
+  @Option(
+      names = "--all",
+      description = "With `--against`, list every difference (default: the worst ones).")
+  private boolean listsAll;
+
+  @Option(
       names = "--output-as",
       paramLabel = "text|json|html",
       description = "The output format (default: text).")
@@ -84,8 +105,8 @@ public final class ExploreCommand implements Callable<Integer>, Watchable {
       names = "--output-dir",
       paramLabel = "DIR",
       description =
-          "Where to write the scenarios of violations (default: violations). No file is replaced.")
-  private Path outputFolder = Path.of("violations");
+          "Where to write the scenarios of violations or differences (default: violations, or differences). No file is replaced.")
+  private @Nullable Path outputFolder;
 
   @Option(
       names = "--time-limit",
@@ -129,7 +150,10 @@ public final class ExploreCommand implements Callable<Integer>, Watchable {
 
   @Override
   public List<Path> watchedInputs() {
-    return Stream.concat(Stream.ofNullable(file), Stream.ofNullable(invariantsFile)).toList();
+    List<Path> inputs = new ArrayList<>();
+    Stream.of(file, invariantsFile).filter(Objects::nonNull).forEach(inputs::add);
+    inputs.addAll(Baseline.pathsIn(against));
+    return inputs;
   }
 
   @Override
@@ -147,14 +171,45 @@ public final class ExploreCommand implements Callable<Integer>, Watchable {
     Explorer.Limits limits = readLimits();
     Duration downtimeLimit = readMaxDowntime();
     PrintWriter err = spec.commandLine().getErr();
-    ExploredCluster cluster =
-        file == null
-            ? ExploredCluster.readLive(site, rulesFolder, err)
-            : ExploredCluster.readFile(file, rulesFolder, err);
-    cluster = cluster.withDevicesJudgedBy(LocalAgents.inUsualFolders());
-    if (rulesFolder != null) {
-      cluster = cluster.withAttributesOf(RuleFolder.readFiles(rulesFolder));
+    Baseline baseline = readBaseline();
+    if (file != null) {
+      ExploredCluster cluster =
+          ExploredCluster.readFile(file, ExploredRules.loadInBackground(rulesFolder, err), err);
+      return baseline == null
+          ? explore(cluster, limits, downtimeLimit)
+          : compare(baseline.replace(cluster, err), cluster, limits);
     }
+    RunningCluster running = RunningCluster.read(site);
+    ExploredCluster cluster =
+        ExploredCluster.of(
+            running,
+            rulesFolder == null
+                ? ExploredCluster.loadRulesOf(running, err)
+                : ExploredRules.loadInBackground(rulesFolder, err).get());
+    return baseline == null
+        ? explore(cluster, limits, downtimeLimit)
+        : compare(baseline.replace(cluster, running, err), cluster, limits);
+  }
+
+  private @Nullable Baseline readBaseline() throws IOException {
+    if (against.isEmpty()) {
+      if (listsAll) {
+        throw new UsageException("found `--all`, expected it only together with `--against`");
+      }
+      return null;
+    }
+    if (maxDowntime != null || format == SimulationFormat.HTML) {
+      throw new UsageException(
+          "found `%s`, expected it only without `--against`"
+              .formatted(maxDowntime == null ? "--output-as=html" : "--max-downtime"));
+    }
+    return Baseline.of(against);
+  }
+
+  /** Adds the faults and invariants that the rules, this machine and the options suggest. */
+  private ExploredCluster prepare(ExploredCluster input) throws IOException, InputException {
+    ExploredCluster cluster =
+        input.withDevicesJudgedBy(LocalAgents.inUsualFolders()).withAttributesOfRules();
     if (triesFencingRequests) {
       cluster = cluster.withFencingRequests();
     }
@@ -164,23 +219,47 @@ public final class ExploreCommand implements Callable<Integer>, Watchable {
               InvariantsFile.read(
                   invariantsFile, cluster.start().scenario().cluster().configuration()));
     }
-    Exploration exploration;
-    long startNanos = System.nanoTime();
-    try (ExplorationProgress progress =
-        new ExplorationProgress(
-            err, limits, () -> Duration.ofNanos(System.nanoTime() - startNanos))) {
-      HeapGrowthLimiter heap = new HeapGrowthLimiter();
-      Explorer.ProgressListener listener =
-          (length, done, total, findings) -> {
-            heap.check();
-            progress.progressed(length, done, total, findings);
-          };
-      exploration =
-          Explorer.explore(cluster.planner(), cluster.start(), limits, listener)
-              .withMaxDowntime(downtimeLimit);
-    }
-    print(new FindingFiles(outputFolder, cluster, rulesFolder, err).save(exploration));
+    return cluster;
+  }
+
+  private int explore(
+      ExploredCluster input, Explorer.Limits limits, @Nullable Duration downtimeLimit)
+      throws IOException, InputException {
+    PrintWriter err = spec.commandLine().getErr();
+    ExploredCluster cluster = prepare(input);
+    Exploration found =
+        ExplorationProgress.follow(
+            err,
+            limits,
+            "violation",
+            listener -> Explorer.explore(cluster.planner(), cluster.start(), limits, listener));
+    Path folder = Objects.requireNonNullElse(outputFolder, Path.of("violations"));
+    Exploration exploration =
+        new FindingFiles(folder, cluster, err).save(found.withMaxDowntime(downtimeLimit));
+    print(
+        switch (format) {
+          case TEXT -> highlight(ExplorationReport.of(exploration));
+          case JSON -> ExplorationJson.of(exploration);
+          case HTML -> ExplorationPage.of(exploration);
+        });
     return ExitCode.ofCheck(exploration.result() == Exploration.Result.PASSED);
+  }
+
+  private int compare(ExploredCluster former, ExploredCluster present, Explorer.Limits limits)
+      throws IOException, InputException {
+    PrintWriter err = spec.commandLine().getErr();
+    ExploredCluster baseline = prepare(former);
+    ExploredCluster changed = prepare(present);
+    boolean isJson = format == SimulationFormat.JSON;
+    ComparisonReport report = new ComparisonReport(!listsAll && !isJson);
+    Comparison found =
+        new ComparedClusters(baseline.toSide(), changed.toSide()).compare(limits, report, err);
+    Path folder = Objects.requireNonNullElse(outputFolder, Path.of("differences"));
+    Comparison comparison =
+        new DifferenceFiles(folder, baseline, changed, err).save(found, report.select(found));
+    print(isJson ? ComparisonJson.of(comparison) : highlight(report.write(comparison, "`--all`")));
+    return ExitCode.ofCheck(
+        comparison.coverage().isComplete() && comparison.result() != Comparison.Result.WORSE);
   }
 
   private @Nullable Duration readMaxDowntime() {
@@ -217,16 +296,13 @@ public final class ExploreCommand implements Callable<Integer>, Watchable {
     return value;
   }
 
-  private void print(Exploration exploration) {
+  private String highlight(String text) {
+    return Highlighter.EXPLORATION.apply(PrintableText.of(text), spec.commandLine().getOut());
+  }
+
+  private void print(String text) {
     PrintWriter out = spec.commandLine().getOut();
-    out.print(
-        switch (format) {
-          case TEXT ->
-              Highlighter.EXPLORATION.apply(
-                  PrintableText.of(ExplorationReport.of(exploration)), out);
-          case JSON -> ExplorationJson.of(exploration);
-          case HTML -> ExplorationPage.of(exploration);
-        });
+    out.print(text);
     out.flush();
   }
 }

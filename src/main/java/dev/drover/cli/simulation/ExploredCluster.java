@@ -31,6 +31,7 @@ import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.scheduler.IdlePeriodScheduler;
 import dev.drover.scheduler.Scheduler;
+import dev.drover.simulator.exploration.ComparedSide;
 import dev.drover.simulator.exploration.ScenarioWriter;
 import dev.drover.simulator.exploration.StartingPoint;
 import dev.drover.simulator.fencing.MisjudgedDevices;
@@ -56,11 +57,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The input of {@code drover explore}.
  *
- * @param planner is thread-safe
+ * @param planner decides by the rules, and is thread-safe
  * @param origin where the scenarios of violations find the cluster
  */
 record ExploredCluster(
-    TransitionPlanner planner, StartingPoint start, ScenarioWriter writer, Origin origin) {
+    ExploredRules rules,
+    TransitionPlanner planner,
+    StartingPoint start,
+    ScenarioWriter writer,
+    Origin origin) {
   /** Where a cluster is described. */
   sealed interface Origin {}
 
@@ -74,23 +79,18 @@ record ExploredCluster(
    * A running cluster or a pipe, which must be saved for scenarios.
    *
    * @param state has no secrets
-   * @param rules text by path; empty unless the cluster's own rules decide
    */
-  record Unsaved(ClusterState state, Map<String, String> rules) implements Origin {}
+  record Unsaved(ClusterState state) implements Origin {}
 
-  /** Reads a cluster file, a CIB or a scenario. */
-  static ExploredCluster readFile(Path file, @Nullable Path rulesFolder, PrintWriter err)
+  /**
+   * Reads a cluster file, a CIB or a scenario.
+   *
+   * @param loadingRules is asked after the file was read
+   */
+  static ExploredCluster readFile(Path file, Supplier<ExploredRules> loadingRules, PrintWriter err)
       throws IOException, InputException {
-    if (Files.isDirectory(file) || FeatureReader.isFeature(file)) {
-      throw new InputException(
-          file.toString(),
-          new Prose(Files.isDirectory(file) ? "a directory" : "a feature"),
-          "a cluster file, a CIB or a scenario file");
-    }
-    Supplier<Scheduler> scheduler = SchedulerLoader.loadInBackground(rulesFolder, err);
-    SimulationInput input = SimulationInput.read(file);
-    input.warnings().forEach(warning -> Diagnostics.warning(err, warning.toString()));
-    TransitionPlanner planner = planner(scheduler.get());
+    SimulationInput input = readInput(file, err);
+    ExploredRules rules = loadingRules.get();
     if (input instanceof SimulationInput.ScenarioInput scenario) {
       Origin origin =
           ScenarioReader.findClusterFile(scenario.text(), file)
@@ -98,67 +98,105 @@ record ExploredCluster(
               .orElseGet(Inline::new);
       YamlNode root = YamlTreeReader.parse(scenario.text(), new ProblemCollector(file.toString()));
       return new ExploredCluster(
-          planner,
+          rules,
+          rules.planner(),
           StartingPoint.of(scenario.scenario()),
           ScenarioWriter.forScenario((YamlNode.Mapping) root),
           origin);
     }
     ClusterState state = input.cluster();
     if (Files.isRegularFile(file) && !file.startsWith("/dev")) {
-      return of(
-          SimulationInput.baseName(file), state, recordedTime(state), planner, new InFile(file));
+      return of(SimulationInput.baseName(file), state, recordedTime(state), rules, new InFile(file));
     }
     ClusterState masked = RecordingMask.apply(state, recordedTime(state), Secrets.WITHOUT_METADATA);
-    return of("cluster", masked, recordedTime(state), planner, new Unsaved(masked, Map.of()));
+    return of("cluster", masked, recordedTime(state), rules, new Unsaved(masked));
   }
 
-  /** Reads the state of the running cluster, and its rules unless others are given. */
-  static ExploredCluster readLive(SiteOption site, @Nullable Path rulesFolder, PrintWriter err)
+  static SimulationInput readInput(Path file, PrintWriter err) throws IOException, InputException {
+    if (Files.isDirectory(file) || FeatureReader.isFeature(file)) {
+      throw new InputException(
+          file.toString(),
+          new Prose(Files.isDirectory(file) ? "a directory" : "a feature"),
+          "a cluster file, a CIB or a scenario file");
+    }
+    SimulationInput input = SimulationInput.read(file);
+    input.warnings().forEach(warning -> Diagnostics.warning(err, warning.toString()));
+    return input;
+  }
+
+  /** Reads the state and the rules of the running cluster. */
+  static ExploredCluster readLive(SiteOption site, PrintWriter err)
       throws IOException, InputException {
     RunningCluster running = RunningCluster.read(site);
-    ClusterState state = running.state();
-    SiteConfiguration operator = running.site();
-    TransitionPlanner planner =
-        rulesFolder != null
-            ? planner(SchedulerLoader.loadInBackground(rulesFolder, err).get())
-            : plannerOfCluster(running.rules(), operator.timeouts().restart(), err);
-    StoredRules stored = RuleMigration.migrate(new StoredRules(running.rules())).rules();
+    return of(running, loadRulesOf(running, err)).withAttributesOfRules();
+  }
+
+  static ExploredRules loadRulesOf(RunningCluster running, PrintWriter err) {
+    return ExploredRules.loadStored(rulesOf(running), err);
+  }
+
+  /** Returns the rules that a cluster uses, in the names of this release. */
+  static StoredRules rulesOf(RunningCluster running) {
+    return RuleMigration.migrate(new StoredRules(running.rules())).rules();
+  }
+
+  /** Begins with the present state of a running cluster. */
+  static ExploredCluster of(RunningCluster running, ExploredRules rules) throws InputException {
     // The clock of this machine may be behind those of the members.
     Instant now =
         Collections.max(
-            List.of(Instant.now().truncatedTo(ChronoUnit.SECONDS), recordedTime(state)));
-    return of(
-            operator.cluster(),
-            state,
-            now,
-            planner,
-            new Unsaved(state, rulesFolder == null ? stored.withoutStamp().toFiles() : Map.of()))
-        .withVotersOf(operator)
-        .withAttributesOf(stored.ruleFiles());
+            List.of(Instant.now().truncatedTo(ChronoUnit.SECONDS), recordedTime(running.state())));
+    return of(running, rules, now);
   }
 
-  private ExploredCluster withVotersOf(SiteConfiguration site) {
+  static ExploredCluster of(RunningCluster running, ExploredRules rules, Instant now)
+      throws InputException {
+    SiteConfiguration site = running.site();
+    ExploredCluster cluster =
+        of(
+            site.cluster(),
+            running.state(),
+            now,
+            rules.withRestartTimeout(site.timeouts().restart()),
+            new Unsaved(running.state()));
     Voters voters = ObservationCollector.votersOf(site);
-    return new ExploredCluster(
-        planner, start.withVoters(voters), writer.withWitnesses(voters.witnesses()), origin);
+    return cluster.with(
+        cluster.start.withVoters(voters), cluster.writer.withWitnesses(voters.witnesses()));
   }
 
   private static ExploredCluster of(
-      String name, ClusterState state, Instant time, TransitionPlanner planner, Origin origin)
+      String name, ClusterState state, Instant time, ExploredRules rules, Origin origin)
       throws InputException {
-    if (state.configuration().nodes().stream().noneMatch(node -> node.kind() == NodeKind.MEMBER)) {
+    if (state.configuration().memberNodes().isEmpty()) {
       throw new InputException(name, new Prose("no member"), "a configuration with nodes");
     }
+    TransitionPlanner planner = rules.planner();
     StartingPoint start = StartingPoint.of(name, state, time, planner);
     return new ExploredCluster(
+        rules,
         planner,
         start,
         ScenarioWriter.forCluster(start.scenario(), StartingPoint.hasStatus(state)),
         origin);
   }
 
-  ExploredCluster withAttributesOf(RuleFolder rules) {
-    return new ExploredCluster(planner, start.withAttributesOf(rules), writer, origin);
+  private ExploredCluster with(StartingPoint newStart, ScenarioWriter newWriter) {
+    return new ExploredCluster(rules, planner, newStart, newWriter, origin);
+  }
+
+  /** Returns the same start under other rules. */
+  ExploredCluster withRules(ExploredRules other) {
+    ExploredRules adapted = other.withRestartTimeout(rules.restartTimeout());
+    return new ExploredCluster(adapted, adapted.planner(), start, writer, origin);
+  }
+
+  /** Varies the attributes that the user's rules read. */
+  ExploredCluster withAttributesOfRules() {
+    return with(start.withAttributesOf(rules.ownFiles()), writer);
+  }
+
+  ComparedSide toSide() {
+    return new ComparedSide(start, rules);
   }
 
   /**
@@ -174,7 +212,7 @@ record ExploredCluster(
             .stream()
             .map(problem -> "%s; %s.".formatted(problem, MisjudgedDevices.HINT))
             .toList();
-    return new ExploredCluster(planner, start.withGaps(gaps), writer, origin);
+    return with(start.withGaps(gaps), writer);
   }
 
   private static boolean leavesPower(AgentId agent, LocalAgents agents) {
@@ -187,38 +225,11 @@ record ExploredCluster(
   }
 
   ExploredCluster withFencingRequests() {
-    return new ExploredCluster(planner, start.withFencingRequests(), writer, origin);
+    return with(start.withFencingRequests(), writer);
   }
 
   ExploredCluster withInvariants(InvariantsFile file) {
-    return new ExploredCluster(
-        planner,
-        start.withInvariants(file.invariants()),
-        writer.withInvariants(file.written()),
-        origin);
-  }
-
-  private static TransitionPlanner planner(Scheduler scheduler) {
-    ThreadLocal<IdlePeriodScheduler> schedulers =
-        ThreadLocal.withInitial(() -> new IdlePeriodScheduler(scheduler));
-    return (state, now) -> {
-      IdlePeriodScheduler periods = schedulers.get();
-      return scheduler.hasOwnRules()
-          ? DecisionTimeLimit.decideOffline(() -> periods.decideWithAgentCalls(state, now))
-          : periods.decideWithAgentCalls(state, now);
-    };
-  }
-
-  private static TransitionPlanner plannerOfCluster(
-      Map<String, String> rules, Duration restartTimeout, PrintWriter err) {
-    if (rules.isEmpty()) {
-      return planner(SchedulerLoader.createWithBuiltInRules(restartTimeout));
-    }
-    return new PlannerLoader(
-            DefaultScheduler.installationFolder().resolve("rules"),
-            new SchedulerLoader.TransitionPlannerLoader(restartTimeout),
-            new DaemonLogger(err))
-        .loadAccepted(rules);
+    return with(start.withInvariants(file.invariants()), writer.withInvariants(file.written()));
   }
 
   /**

@@ -40,7 +40,7 @@ public final class LiveSimulation {
    */
   public Exploration explore(Explorer.Limits limits, Predicate<String> isSelected)
       throws IOException, InputException {
-    ExploredCluster cluster = ExploredCluster.readLive(site, null, err);
+    ExploredCluster cluster = ExploredCluster.readLive(site, err);
     return Explorer.explore(
         cluster.planner(),
         cluster.start(),
@@ -56,7 +56,7 @@ public final class LiveSimulation {
    * @throws IllegalArgumentException if there is no such resource
    */
   public Decision decideAfterCleanup(String resource) throws IOException, InputException {
-    ExploredCluster cluster = ExploredCluster.readLive(site, null, err);
+    ExploredCluster cluster = ExploredCluster.readLive(site, err);
     ClusterState state = cluster.start().scenario().cluster();
     Instant now = cluster.start().scenario().startTime();
     ClusterAssessment before = cluster.planner().plan(state, now).decision().assessment();

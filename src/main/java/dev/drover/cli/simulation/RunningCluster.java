@@ -7,6 +7,7 @@ import dev.drover.cli.common.SiteOption;
 import dev.drover.client.CommandClient.CommandSession;
 import dev.drover.format.InputException;
 import dev.drover.loading.DefaultScheduler;
+import dev.drover.model.config.Secrets;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.EarlierFailures;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
@@ -67,13 +68,23 @@ record RunningCluster(ClusterState state, Map<String, String> rules, SiteConfigu
                   session::send, replicated.state().configuration()));
       SiteConfiguration operator = site.readOperatorSite();
       return new RunningCluster(
-          new ClusterState(
-              DetectionDelay.state(
-                  state.configuration(), operator.timeouts().machine(), Instant.now()),
-              state.status()),
-          snapshot.rules(),
-          operator);
+          withNodeTimeout(state, operator), snapshot.rules(), operator);
     }
+  }
+
+  private static ClusterState withNodeTimeout(ClusterState state, SiteConfiguration site) {
+    return new ClusterState(
+        DetectionDelay.state(state.configuration(), site.timeouts().machine(), Instant.now()),
+        state.status());
+  }
+
+  /** Returns this cluster as it would be right after a file was applied, without overrides. */
+  RunningCluster withConfigurationOf(ClusterState file) {
+    ClusterState applied =
+        new ClusterState(
+            file.configuration().storedWith(state.configuration().fileDefaults()), state.status());
+    ClusterState masked = RecordingMask.apply(applied, Instant.now(), Secrets.WITHOUT_METADATA);
+    return new RunningCluster(withNodeTimeout(masked, site), rules, site);
   }
 
   /**

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the decisions that new rules change: about the cluster as it is, and about the cluster
- * after the loss of each node.
+ * after the loss of each node. Only commands of 0.7.0 ask for this; later ones compare the rules
+ * themselves.
  */
 public final class RulesComparison {
   /**

@@ -7,11 +7,13 @@ import dev.drover.explanation.reason.Reason.Condition;
 import dev.drover.explanation.reason.Reason.Configured;
 import dev.drover.explanation.reason.Reason.Each;
 import dev.drover.explanation.reason.Reason.Joint;
+import dev.drover.explanation.reason.Reason.LocationBan;
 import dev.drover.explanation.reason.Reason.Noted;
 import dev.drover.explanation.reason.Reason.Pair;
 import dev.drover.explanation.reason.Reason.RelatedRule;
 import dev.drover.explanation.reason.Reason.Topic;
 import dev.drover.explanation.reason.Reason.Via;
+import dev.drover.explanation.reason.Reason.WasFenced;
 import dev.drover.explanation.reason.Wording.Length;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -103,6 +105,8 @@ final class ClauseWording {
               names -> Wording.isPlain(Objects.requireNonNull(byName.get(names.get(0))))));
     }
     if (wording.length().maxClauses > 1 && shown.size() > wording.length().maxClauses) {
+      // A constraint has applied all along, whereas a fencing is news.
+      shown.sort(Comparator.comparing(names -> yieldsToFencing(names.get(0), byName)));
       // What made the resource leave its node is the trigger, even if it is a plain state.
       shown.sort(Comparator.comparing(names -> !names.contains(left)));
     }
@@ -117,6 +121,11 @@ final class ClauseWording {
       clauses.add(omitted(more));
     }
     return Wording.join(clauses.stream().distinct().toList(), ", and ");
+  }
+
+  private static boolean yieldsToFencing(String name, Map<String, Reason> byName) {
+    return Objects.requireNonNull(byName.get(name)).find(LocationBan.class).isPresent()
+        && byName.values().stream().anyMatch(reason -> reason.find(WasFenced.class).isPresent());
   }
 
   private static String omitted(int count) {

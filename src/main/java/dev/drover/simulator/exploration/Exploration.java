@@ -38,6 +38,11 @@ public record Exploration(
       int knownStates,
       boolean hasReachedLimit,
       List<String> gaps) {
+    static Coverage ofUnfinishedStart(int maxFaults) {
+      String gap = "The search reached its time limit before the cluster had settled.";
+      return new Coverage(maxFaults, 0, 0, 0, true, List.of(gap));
+    }
+
     public boolean isComplete() {
       return completedFaults == maxFaults && gaps.isEmpty();
     }

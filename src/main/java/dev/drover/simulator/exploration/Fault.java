@@ -86,6 +86,12 @@ public record Fault(
     return new Fault(kind, titles, events, newTiming);
   }
 
+  /** Returns a fault of the same name that does nothing, for a cluster that it cannot affect. */
+  Fault withoutEffect() {
+    return new Fault(
+        kind, titles, List.of(), timing == null ? null : new Timing(timing.time(), null));
+  }
+
   /** Describes the fault without its time. */
   public String name() {
     return title(titles.size() - 1);

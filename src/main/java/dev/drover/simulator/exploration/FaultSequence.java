@@ -4,6 +4,7 @@ import dev.drover.simulator.scenario.Scenario.Step;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,6 +26,22 @@ public record FaultSequence(List<Fault> faults) {
     List<Fault> changed = new ArrayList<>(faults);
     changed.set(index, replacement);
     return new FaultSequence(List.copyOf(changed));
+  }
+
+  Optional<Fault> last() {
+    return faults.isEmpty() ? Optional.empty() : Optional.of(faults.get(faults.size() - 1));
+  }
+
+  /** Describes the faults in their order, without the waits at the end. */
+  public String title() {
+    List<Fault> shown = new ArrayList<>(faults);
+    while (!shown.isEmpty() && shown.get(shown.size() - 1).kind() == Fault.Kind.WAIT) {
+      shown.remove(shown.size() - 1);
+    }
+    return shown.isEmpty()
+        ? "without any fault"
+        : new FaultSequence(shown)
+            .steps().stream().map(Step::description).collect(Collectors.joining("; then "));
   }
 
   /** Returns the number of faults, without waits and outcomes of races. */

@@ -87,17 +87,25 @@ public record ScenarioWriter(
 
   /** Returns the text of a scenario that fails as long as a finding's violations occur. */
   public String write(String name, Finding finding) {
-    StringBuilder text =
-        new StringBuilder(
-            "# Written by `drover explore`. The scenario fails until the cause is fixed.\n");
+    return "# Written by `drover explore`. The scenario fails until the cause is fixed.\n"
+        + write(
+            name,
+            "When this scenario was written, it failed: %s."
+                .formatted(finding.violations().get(0).text()),
+            finding.setupSteps().stream().map(setupSteps::get).toList(),
+            finding.faults());
+  }
+
+  /** Returns the text of a scenario in which faults happen after all steps of the explored one. */
+  public String write(String name, String about, FaultSequence faults) {
+    return "# Written by `drover explore --against`.\n" + write(name, about, setupSteps, faults);
+  }
+
+  private String write(
+      String name, String about, List<YamlNode.Mapping> keptSteps, FaultSequence faults) {
+    StringBuilder text = new StringBuilder();
     text.append(line("scenario: ", YamlNodes.text(name)));
-    text.append(
-        line(
-            "about: ",
-            YamlNodes.text(
-                "When this scenario was written, it failed: "
-                    + finding.violations().get(0).text()
-                    + ".")));
+    text.append(line("about: ", YamlNodes.text(about)));
     settings.entries().forEach((key, entry) -> text.append(line(key + ": ", entry.value())));
     text.append("always:\n");
     Stream.concat(Stream.of(map("safety", "strict")), invariants.stream())
@@ -105,8 +113,8 @@ public record ScenarioWriter(
         .distinct()
         .forEach(text::append);
     text.append("steps:\n");
-    finding.setupSteps().forEach(index -> appendStep(text, setupSteps.get(index)));
-    finding.faults().steps().forEach(step -> appendStep(text, toYaml(step)));
+    keptSteps.forEach(step -> appendStep(text, step));
+    faults.steps().forEach(step -> appendStep(text, toYaml(step)));
     return text.toString();
   }
 

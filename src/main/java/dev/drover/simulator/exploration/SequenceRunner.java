@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates sequences of faults, each from the beginning of a scenario. It is not thread-safe. */
@@ -28,6 +29,14 @@ final class SequenceRunner {
 
   private static final int MAX_WAITS = 10;
 
+  /** What is needed of the end of a sequence. */
+  enum Detail {
+    /** Its entry, if the table may show it. */
+    TABLE,
+    /** Its whole outcome, for a comparison. */
+    OUTCOME
+  }
+
   /**
    * What a sequence led to.
    *
@@ -36,6 +45,7 @@ final class SequenceRunner {
    * @param duringStep the faults that could also have affected the last step
    * @param whileIdle the faults that can follow
    * @param entry null unless the table may show the sequence, and the cluster has settled
+   * @param outcome null unless it was requested, and the cluster has settled
    */
   record Trial(
       FaultSequence sequence,
@@ -44,7 +54,8 @@ final class SequenceRunner {
       @Nullable String fingerprint,
       List<Fault> duringStep,
       List<Fault> whileIdle,
-      FaultTable.@Nullable Entry entry) {}
+      FaultTable.@Nullable Entry entry,
+      @Nullable Outcome outcome) {}
 
   /** Separate from the other decisions, so that a long sequence does not displace these. */
   private final TransitionPlanner setupPlanner;
@@ -78,10 +89,8 @@ final class SequenceRunner {
    *
    * @param continues whether to list the faults that can be added
    */
-  List<Trial> run(FaultSequence faults, boolean continues) {
-    presentPlanner = setupPlanner;
-    ScenarioSimulator simulator =
-        new ScenarioSimulator((state, now) -> presentPlanner.plan(state, now), start);
+  List<Trial> run(FaultSequence faults, boolean continues, Detail detail) {
+    ScenarioSimulator simulator = createSimulator();
     List<StepReport> setup = start.steps().stream().map(simulator::runUnchecked).toList();
     presentPlanner = planner;
     List<Step> steps = faults.steps();
@@ -100,21 +109,28 @@ final class SequenceRunner {
       presentPlanner = continues ? planner : uncachedPlanner;
       Fault.Kind latest = sequence.faults().get(sequence.faults().size() - 1).kind();
       if (latest != Fault.Kind.FENCING_RACE && latest != Fault.Kind.NETWORK_LOSS) {
-        for (Fault outcome : catalogue.raceOutcomes(observer, report)) {
-          races.add(sequence.plus(outcome));
+        for (Fault race : catalogue.raceOutcomes(observer, report)) {
+          races.add(sequence.plus(race));
         }
       }
       List<Violation> violations = Violation.findAll(report, invariants);
       Optional<Fault> wait =
           violations.isEmpty() ? findWait(simulator, faults, reports) : Optional.empty();
-      boolean isShown = FaultTable.shows(faults, catalogue);
-      List<Outage> withoutEligibleNode = isShown ? List.of() : LostEligibleNodes.findAll(report);
-      FaultTable.Entry entry = null;
-      if (wait.isEmpty() && (isShown || !withoutEligibleNode.isEmpty())) {
-        EndState end = EndState.of(simulator, faults, report);
-        entry = FaultTable.Entry.of(faults, setup, reports, violations, end, planner);
-        entry = isShown ? entry : entry.withOnly(withoutEligibleNode);
-      }
+      Supplier<FaultTable.Entry> effects =
+          () ->
+              FaultTable.Entry.of(
+                  faults,
+                  setup,
+                  reports,
+                  violations,
+                  EndState.of(simulator, faults, report),
+                  planner);
+      FaultTable.Entry entry =
+          wait.isEmpty() && detail == Detail.TABLE ? findEntry(faults, report, effects) : null;
+      Outcome outcome =
+          wait.isEmpty() && detail == Detail.OUTCOME
+              ? Outcome.of(sequence, effects.get(), violations, reports)
+              : null;
       MachineSnapshot machines = simulator.machines();
       if (continues && violations.isEmpty()) {
         trials.add(
@@ -125,14 +141,59 @@ final class SequenceRunner {
                 StateFingerprint.of(report, machines, simulator.activeFaults()),
                 catalogue.duringStep(observer, sequence),
                 catalogue.whileIdle(simulator, sequence),
-                entry));
+                entry,
+                outcome));
       } else {
-        trials.add(new Trial(sequence, violations, machines, null, List.of(), List.of(), entry));
+        trials.add(new Trial(sequence, violations, machines, null, List.of(), List.of(), entry, outcome));
       }
       sequence = wait.map(sequence::plus).orElse(null);
     }
-    races.forEach(race -> trials.addAll(run(race, continues)));
+    races.forEach(race -> trials.addAll(run(race, continues, detail)));
     return trials;
+  }
+
+  private ScenarioSimulator createSimulator() {
+    presentPlanner = setupPlanner;
+    return new ScenarioSimulator((state, now) -> presentPlanner.plan(state, now), start);
+  }
+
+  private FaultTable.@Nullable Entry findEntry(
+      FaultSequence faults, StepReport last, Supplier<FaultTable.Entry> effects) {
+    if (FaultTable.shows(faults, catalogue)) {
+      return effects.get();
+    }
+    List<Outage> withoutEligibleNode = LostEligibleNodes.findAll(last);
+    return withoutEligibleNode.isEmpty() ? null : effects.get().withOnly(withoutEligibleNode);
+  }
+
+  /**
+   * Simulates the steps of the scenario, and the waits after them.
+   *
+   * @param known the violations in the steps of the scenario
+   */
+  Outcome runWithoutFault(List<Violation> known) {
+    ScenarioSimulator simulator = createSimulator();
+    List<StepReport> reports = new ArrayList<>();
+    start.steps().forEach(step -> reports.add(simulator.runUnchecked(step)));
+    presentPlanner = uncachedPlanner;
+    int lastStep = reports.size() - 1;
+    FaultSequence none = FaultSequence.EMPTY;
+    FaultSequence waits = none;
+    List<Violation> violations = known;
+    while (violations.isEmpty()) {
+      Optional<Fault> wait = findWait(simulator, none, reports.subList(lastStep, reports.size()));
+      if (wait.isEmpty()) {
+        break;
+      }
+      waits = waits.plus(wait.get());
+      StepReport report = simulator.runUnchecked(none.plus(wait.get()).steps().get(0));
+      reports.add(report);
+      violations = Violation.findAll(report, invariants);
+    }
+    EndState end = EndState.of(simulator, none, reports.get(reports.size() - 1));
+    FaultTable.Entry entry =
+        FaultTable.Entry.of(none, List.of(), reports, violations, end, planner);
+    return Outcome.of(waits, entry, violations, reports);
   }
 
   /** Returns the violations in any of these steps, which replace those of the scenario. */
@@ -162,7 +223,7 @@ final class SequenceRunner {
             ? SlowProgress::willFail
             : ActiveCheck::isUnhealthy;
     Optional<Duration> wait =
-        faults.faults().get(faults.faults().size() - 1).kind().concernsChecks()
+        faults.last().filter(fault -> fault.kind().concernsChecks()).isPresent()
             ? findCheckFailure(checks.stream().filter(willFail).toList(), reports, left)
             : simulator
                 .nextMonitorChange(last.endTime().plus(left))

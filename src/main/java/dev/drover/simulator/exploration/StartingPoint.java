@@ -157,6 +157,24 @@ public record StartingPoint(
     return new StartingPoint(withWitnesses, assumptions, List.copyOf(allGaps), attributes);
   }
 
+  /** Returns the same start with another configuration. */
+  public StartingPoint withConfiguration(Configuration configuration) {
+    boolean hasUsualQuorum =
+        scenario.quorumRule() == QuorumRule.defaultFor(scenario.cluster().configuration());
+    Scenario changed =
+        new Scenario(
+            scenario.name(),
+            scenario.description(),
+            new ClusterState(configuration, scenario.cluster().status()),
+            hasUsualQuorum ? QuorumRule.defaultFor(configuration) : scenario.quorumRule(),
+            scenario.startTime(),
+            scenario.permanentExpectations(),
+            scenario.steps(),
+            scenario.origin(),
+            scenario.usesConnections());
+    return new StartingPoint(changed, assumptions, gaps, attributes);
+  }
+
   /** Adds differences between the simulated cluster and the real one, as sentences. */
   public StartingPoint withGaps(List<String> more) {
     return new StartingPoint(

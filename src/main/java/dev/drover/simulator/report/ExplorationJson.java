@@ -38,7 +38,11 @@ public final class ExplorationJson {
     json.writeList("violations", exploration.findings(), this::writeFinding);
     json.writeTextList("warnings", exploration.warnings());
     json.writeTextList("assumptions", exploration.assumptions());
-    Exploration.Coverage coverage = exploration.coverage();
+    writeCoverage(json, exploration.coverage());
+  }
+
+  static void writeCoverage(JsonObjectWriter json, Exploration.Coverage coverage)
+      throws IOException {
     json.startObject("coverage");
     json.writeBoolean("complete", coverage.isComplete());
     json.writeBoolean("limitReached", coverage.hasReachedLimit());

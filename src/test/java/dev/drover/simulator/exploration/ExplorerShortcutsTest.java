@@ -139,7 +139,7 @@ class ExplorerShortcutsTest {
       SequenceRunner runner, FaultSequence sequence, Map<FaultSequence, Ending> endings) {
     boolean continues =
         sequence.count() < FAULTS && !sequence.faults().get(0).kind().isTriedAlone();
-    for (Trial trial : runner.run(sequence, continues)) {
+    for (Trial trial : runner.run(sequence, continues, SequenceRunner.Detail.TABLE)) {
       endings.put(trial.sequence(), Ending.of(trial));
       Stream.concat(trial.duringStep().stream(), trial.whileIdle().stream())
           .forEach(fault -> search(runner, trial.sequence().plus(fault), endings));

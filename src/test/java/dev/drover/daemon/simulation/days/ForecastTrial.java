@@ -15,6 +15,7 @@ import dev.drover.model.Role;
 import dev.drover.simulator.cluster.ServiceNames;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,7 +147,8 @@ final class ForecastTrial {
     }
     String dryRun = command + " --dry-run";
     Map<String, String> forecasts = new LinkedHashMap<>();
-    forecasts.put("daemons", onCluster(dryRun));
+    boolean isPolicy = command.startsWith("policy apply ");
+    forecasts.put("daemons", isPolicy ? compareRules(command.split(" ", -1)[2]) : onCluster(dryRun));
     // Commands for a file use the built-in rules.
     if (!ONLY_FOR_CLUSTERS.matcher(command).matches()
         && shipped.file().scheduler() == SimulatedCluster.SCHEDULER) {
@@ -168,15 +170,30 @@ final class ForecastTrial {
             .filter(call -> hasAgent(call.split(" ", -1)[1]))
             .sorted()
             .toList();
-    if (command.startsWith("policy ")) {
-      String text = forecasts.get("daemons");
-      PolicyForecast.check(text, withForecastSigner(calls, text), this::hasAgent);
+    if (isPolicy) {
+      PolicyForecast.check(forecasts.get("daemons"), calls, shipped.file().configuration());
       return;
     }
     forecasts.forEach((source, text) ->
         assertThat(callsIn(text))
             .as("%s, `%s`, forecast for the %s:%n%s", shipped, command, source, text)
             .isEqualTo(withForecastSigner(withForecastPrimary(calls, text), text)));
+  }
+
+  /** Makes the comparison of {@code policy apply}, but leaves out the faults, which take long. */
+  private String compareRules(String rules) {
+    StringWriter json = new StringWriter();
+    cluster.run(
+        new PrintWriter(json),
+        new PrintWriter(new StringWriter()),
+        "explore",
+        "--rules=" + rules,
+        "--against=built-in",
+        "--max-sequences=1",
+        "--output-as=json",
+        "--output-dir=" + folder.resolve("differences"),
+        "--site=" + folder.resolve("ann.yaml"));
+    return json.toString();
   }
 
   /** A start on a node that the forecast names as the alternative counts as the listed start. */

@@ -2,10 +2,19 @@ package dev.drover.daemon.simulation.days;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.simulator.exploration.FaultTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -13,9 +22,7 @@ import java.util.stream.Stream;
 
 /** Checks the forecast for new rules, which lists the outcome for each resource and no actions. */
 final class PolicyForecast {
-  private static final Pattern OUTCOME =
-      Pattern.compile(
-          "(?m)^ *now: ([^\\s:]+)\\S* (does not run|runs on|restarts on|is promoted on|is not promoted on|is) ?([\\w-]*)");
+  private static final Pattern TARGET = Pattern.compile("^moves to ([\\w-]+)");
 
   private static final String RULE =
       """
@@ -47,26 +54,34 @@ final class PolicyForecast {
   }
 
   /**
-   * Checks that the agents of just the listed resources are called, and bring about each outcome.
+   * Checks that the agents of just the listed services are called, and bring about each move.
+   *
+   * @param comparison the JSON of {@code explore --against}
    */
-  static void check(String forecast, List<String> calls, Predicate<String> hasAgent) {
-    List<MatchResult> outcomes =
-        OUTCOME.matcher(forecast).results().filter(each -> hasAgent.test(each.group(1))).toList();
-    assertThat(outcomes.stream().map(each -> each.group(1)).distinct())
-        .as("%s%s", forecast, calls)
-        .containsExactlyInAnyOrderElementsOf(
-            calls.stream().map(call -> call.split(" ", -1)[1]).distinct().toList());
-    for (MatchResult outcome : outcomes) {
-      String resource = " " + outcome.group(1) + " ";
-      String expected =
-          switch (outcome.group(2)) {
-            case "does not run" -> "stop" + resource;
-            case "runs on", "restarts on" -> "start" + resource + outcome.group(3);
-            case "is promoted on" -> "promote" + resource + outcome.group(3);
-            case "is not promoted on" -> "demote" + resource + outcome.group(3);
-            default -> resource;
-          };
-      assertThat(calls).as("%s", forecast).anyMatch(call -> call.contains(expected), expected);
+  static void check(String comparison, List<String> calls, Configuration configuration)
+      throws IOException {
+    Map<String, String> outcomes = new HashMap<>();
+    for (JsonNode difference : new ObjectMapper().readTree(comparison).path("differences")) {
+      if (difference.at("/faults/0").asText().equals("without any fault")) {
+        difference
+            .path("changes")
+            .valueStream()
+            .filter(change -> change.path("kind").asText().equals("service"))
+            .forEach(change ->
+                outcomes.put(change.path("subject").asText(), change.at("/after/text").asText()));
+      }
+    }
+    for (ResourceConfig service : FaultTable.findServices(configuration).toList()) {
+      List<String> own =
+          calls.stream().filter(call -> service.findPart(call.split(" ", -1)[1]) != null).toList();
+      boolean hasAgent =
+          service.selfAndDescendants().noneMatch(part -> CheckConfig.NODE_AGENT.equals(part.agent()));
+      String outcome = outcomes.get(service.id());
+      assertThat(own.isEmpty()).as("%s%s", outcomes, calls).isEqualTo(outcome == null || !hasAgent);
+      Matcher target = TARGET.matcher(String.valueOf(outcome));
+      if (target.find()) {
+        assertThat(own).anyMatch(call -> call.matches("(start|promote) \\S+ " + target.group(1)));
+      }
     }
   }
 }
