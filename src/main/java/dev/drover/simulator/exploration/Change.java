@@ -19,8 +19,7 @@ public record Change(
       Comparator.comparing((Change change) -> change.verdict == Verdict.CHANGED)
           .thenComparing(Change::verdict)
           .thenComparing(Change::level, Comparator.reverseOrder())
-          .thenComparingLong(
-              change -> -Math.abs(change.after.harm.amount() - change.before.harm.amount()))
+          .thenComparing(Change::extent, Comparator.reverseOrder())
           .thenComparing(Change::kind);
 
   /** What differs. */
@@ -78,6 +77,13 @@ public record Change(
   /** Returns the level of the greater harm. */
   public Harm.Level level() {
     return (after.harm.compareTo(before.harm) > 0 ? after : before).harm.level();
+  }
+
+  /** Returns how much of the greater harm the other side lacks; at least 1. */
+  long extent() {
+    long former = before.harm.level() == level() ? before.harm.amount() : 0;
+    long present = after.harm.level() == level() ? after.harm.amount() : 0;
+    return Math.max(1, Math.abs(present - former));
   }
 
   /** Whether this is a new violation, lasting outage or fencing. */

@@ -25,8 +25,7 @@ public record Difference(
       Comparator.comparing(Difference::verdict)
           .thenComparing(difference -> difference.mainChange().level(), Comparator.reverseOrder())
           .thenComparing(difference -> !difference.needsNoFault())
-          .thenComparingLong(difference -> -difference.countMainChanges())
-          .thenComparing(Difference::mainChange, Change.MAIN_FIRST);
+          .thenComparing(Difference::extent, Comparator.reverseOrder());
 
   /** How a sequence runs on one side. */
   public static final class Replay {
@@ -103,10 +102,12 @@ public record Difference(
     return changes.get(0);
   }
 
-  private long countMainChanges() {
+  /** Adds up the changes that are of the same gravity as the main one. */
+  private long extent() {
     return changes.stream()
         .filter(change -> change.verdict() == verdict() && change.level() == mainChange().level())
-        .count();
+        .mapToLong(Change::extent)
+        .sum();
   }
 
   /** Returns the verdict on its main change. */

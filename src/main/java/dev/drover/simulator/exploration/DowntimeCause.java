@@ -158,7 +158,7 @@ final class DowntimeCause {
                 .reduce(Duration.ZERO, Duration::plus),
             "the cluster waits for the lost node to return",
             "shorten `node-timeout`, if your network never pauses for so long"));
-    if (faults.faults().get(0).kind().concernsChecks()) {
+    if (faults.kinds().stream().limit(1).anyMatch(Fault.Kind::concernsChecks)) {
       Instant lastStop =
           actions.stream()
               .filter(performed -> performed.action().task().isStopOrDemote())

@@ -52,15 +52,7 @@ class ComparisonSweepTest {
   private static final List<String> CONDITIONS =
       List.of("not LastFencing()", "exists LastFencing()", "not LastLocation()");
 
-  private static final String EDITED_CLUSTER =
-      cluster(
-          "[a, b]",
-          """
-          - group: site
-            members:
-              - {primitive: disk, agent: "systemd:disk"}
-              - {primitive: web, agent: "systemd:web", operations: {monitor: 10s}}
-          """);
+  private static final String EDITED_CLUSTER = cluster("[a, b]", service("web", "", ""));
 
   /** For each policy, a small cluster with the options that it reads. */
   private static final Map<String, String> CLUSTERS =
@@ -175,6 +167,7 @@ class ComparisonSweepTest {
     int withDifferences = 0;
 
     for (String name : names.subList(0, EDITS)) {
+      long t0 = System.nanoTime();
       RuleEngine edited = edit(name, CONDITIONS.get(random.nextInt(CONDITIONS.size())));
       ComparedSide changed = new ComparedSide(start, new PlainRules(edited));
       List<Difference> differences =
@@ -185,7 +178,7 @@ class ComparisonSweepTest {
             .extracting(Cause::name)
             .containsExactly(name);
       }
-      System.out.println(differences.size() + " differences after an edit of: " + name);
+      System.out.println(differences.size() + " differences after an edit of: " + name + " " + (System.nanoTime() - t0) / 1000000);
       withDifferences += differences.isEmpty() ? 0 : 1;
     }
 
