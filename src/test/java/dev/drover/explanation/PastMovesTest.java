@@ -249,6 +249,18 @@ class PastMovesTest {
   }
 
   @Test
+  void fencingIsNamedRatherThanAConstraint() throws InputException {
+    DecisionExplanation explanation =
+        after(
+            cluster("{a}").replace("n3]", "n3, n4]"),
+            "add-constraint: {id: small, locate: a, on: n2, score: -INFINITY}",
+            "add-constraint: {id: slow, locate: a, on: n3, score: -INFINITY}",
+            "loses-power: n4",
+            "standby: n1");
+    assertThat(why(explanation, "a")).contains("n1 is in standby", "n4 was fenced");
+  }
+
+  @Test
   void shortageNamesWhatUsesTheCapacity() throws InputException {
     String small =
         cluster("{a, utilization: {cpu: 4}}, {b, utilization: {cpu: 1}, options: {priority: 1}}")

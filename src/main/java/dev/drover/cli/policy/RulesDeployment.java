@@ -77,7 +77,7 @@ final class RulesDeployment {
       throws IOException, InputException {
     if (folder == null && !isDryRun) {
       // The way back must be quick, and must work whatever the current rules do.
-      sender.print("The built-in rules are applied without a comparison.");
+      sender.print("The built-in rules are compared with the current ones only with `--dry-run`.");
       return apply(sender, rules, ANY_INDEX);
     }
     // The comparison takes a while, and says nothing about rules that others apply meanwhile.

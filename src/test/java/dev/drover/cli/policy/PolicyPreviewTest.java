@@ -96,7 +96,7 @@ class PolicyPreviewTest {
     assertThat(run("policy apply --built-in --dry-run")).contains("BETTER: a loses power");
     assertThat(run("policy apply --built-in"))
         .startsWith("0")
-        .contains("without a comparison", "use these rules")
+        .contains("only with `--dry-run`", "use these rules")
         .doesNotContain("Compared");
   }
 

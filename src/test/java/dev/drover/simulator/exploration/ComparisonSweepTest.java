@@ -167,7 +167,6 @@ class ComparisonSweepTest {
     int withDifferences = 0;
 
     for (String name : names.subList(0, EDITS)) {
-      long t0 = System.nanoTime();
       RuleEngine edited = edit(name, CONDITIONS.get(random.nextInt(CONDITIONS.size())));
       ComparedSide changed = new ComparedSide(start, new PlainRules(edited));
       List<Difference> differences =
@@ -178,7 +177,7 @@ class ComparisonSweepTest {
             .extracting(Cause::name)
             .containsExactly(name);
       }
-      System.out.println(differences.size() + " differences after an edit of: " + name + " " + (System.nanoTime() - t0) / 1000000);
+      System.out.println(differences.size() + " differences after an edit of: " + name);
       withDifferences += differences.isEmpty() ? 0 : 1;
     }
 
