@@ -141,7 +141,7 @@ record OutcomePair(Outcome before, Outcome after) {
       boolean needsPlaces =
           !places.equals(other.places)
               && (hasEffectOf(other) || !(impliesPlaces() || other.impliesPlaces()));
-      if (effect.kind() == Effect.Kind.STARTS || (needsPlaces && !effect.isChange())) {
+      if (needsPlaces && (effect.kind() == Effect.Kind.STARTS || !effect.isChange())) {
         return places.description();
       }
       String description =

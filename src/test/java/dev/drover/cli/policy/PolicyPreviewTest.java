@@ -20,9 +20,9 @@ class PolicyPreviewTest {
   private static final String CLUSTER =
       """
       cluster: ring
-      options: {fencing-enabled: false, x-suppress-fencing-disabled: no node hangs here}
       nodes: [a, b]
       resources:
+        - {primitive: switch, agent: "stonith:fence_ring", parameters: {pcmk_host_list: a b}}
         - {primitive: web, agent: "ocf:test:service"}
       constraints:
         - {locate: web, on: a, score: 10}

@@ -52,7 +52,15 @@ class ComparisonSweepTest {
   private static final List<String> CONDITIONS =
       List.of("not LastFencing()", "exists LastFencing()", "not LastLocation()");
 
-  private static final String EDITED_CLUSTER = cluster("[a, b]", service("web", "", ""));
+  private static final String EDITED_CLUSTER =
+      cluster(
+          "[a, b]",
+          """
+          - group: site
+            members:
+              - {primitive: disk, agent: "systemd:disk"}
+              - {primitive: web, agent: "systemd:web", operations: {monitor: 10s}}
+          """);
 
   /** For each policy, a small cluster with the options that it reads. */
   private static final Map<String, String> CLUSTERS =

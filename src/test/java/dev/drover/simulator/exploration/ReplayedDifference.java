@@ -95,6 +95,7 @@ final class ReplayedDifference {
       Availability availability = new Availability(primitive, steps);
       outages.addAll(availability.endedOutages());
       course.add(availability.state());
+      course.add(SimulatedMachines.rolesByMachine(steps.get(0).servicesAfter(), primitive));
       course.add(SimulatedMachines.rolesByMachine(last.servicesAfter(), primitive));
       steps.stream()
           .flatMap(step -> step.stateChanges().stream())
