@@ -94,7 +94,8 @@ record ExploredCluster(
     }
     ClusterState state = input.cluster();
     if (Files.isRegularFile(file) && !file.startsWith("/dev")) {
-      return of(SimulationInput.baseName(file), state, recordedTime(state), rules, new InFile(file));
+      return of(
+          SimulationInput.baseName(file), state, recordedTime(state), rules, new InFile(file));
     }
     ClusterState masked = RecordingMask.apply(state, recordedTime(state), Secrets.WITHOUT_METADATA);
     return of("cluster", masked, recordedTime(state), rules, new Unsaved(masked));

@@ -96,8 +96,8 @@ public final class PolicyPreview {
     rules
         .withoutStamp()
         .entries()
-        .forEach((name, text) ->
-            lines.put(name, text.lines().filter(line -> !line.isBlank()).toList()));
+        .forEach(
+            (name, text) -> lines.put(name, text.lines().filter(line -> !line.isBlank()).toList()));
     return lines;
   }
 

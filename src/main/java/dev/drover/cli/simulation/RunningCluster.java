@@ -67,8 +67,7 @@ record RunningCluster(ClusterState state, Map<String, String> rules, SiteConfigu
               ShownConfiguration.findPrivateParameters(
                   session::send, replicated.state().configuration()));
       SiteConfiguration operator = site.readOperatorSite();
-      return new RunningCluster(
-          withNodeTimeout(state, operator), snapshot.rules(), operator);
+      return new RunningCluster(withNodeTimeout(state, operator), snapshot.rules(), operator);
     }
   }
 

@@ -118,8 +118,7 @@ final class ScenarioFolder {
   }
 
   /** Writes a file under the first name that is free, unless an earlier one has the same text. */
-  Path write(String words, String extension, UnaryOperator<String> textByName)
-      throws IOException {
+  Path write(String words, String extension, UnaryOperator<String> textByName) throws IOException {
     for (int number = 1; number <= MAX_NUMBER; number++) {
       String name = fileName(words) + (number == 1 ? "" : "-" + number);
       Path file = folder.resolve(name + extension);

@@ -13,7 +13,12 @@ import org.jspecify.annotations.Nullable;
  * @param reason why it has a lasting outage after the change; otherwise null
  */
 public record Change(
-    Kind kind, String subject, State before, State after, Verdict verdict, @Nullable String reason) {
+    Kind kind,
+    String subject,
+    State before,
+    State after,
+    Verdict verdict,
+    @Nullable String reason) {
   /** Puts the worse changes first, and then the better ones. Among them, the greater harm leads. */
   static final Comparator<Change> MAIN_FIRST =
       Comparator.comparing((Change change) -> change.verdict == Verdict.CHANGED)

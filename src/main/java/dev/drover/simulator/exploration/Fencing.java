@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
  * How a node was fenced.
  *
  * @param action such as {@code reboot}; empty if the node has lost a race
- * @param levels the devices of each level that rules have chosen; empty if the configuration decides
+ * @param levels the devices of each level that rules have chosen; empty if the configuration
+ *     decides
  * @param unknownDevices those of them that are not configured
  */
 record Fencing(String action, List<List<String>> levels, List<String> unknownDevices) {

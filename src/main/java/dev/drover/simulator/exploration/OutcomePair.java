@@ -217,11 +217,7 @@ record OutcomePair(Outcome before, Outcome after) {
     if (former == null || present == null) {
       return Optional.of(
           Change.of(
-              Kind.FENCING,
-              node,
-              stateOfNode(former != null),
-              stateOfNode(present != null),
-              null));
+              Kind.FENCING, node, stateOfNode(former != null), stateOfNode(present != null), null));
     }
     return present.differsFrom(former)
         ? Optional.of(Change.of(Kind.FENCING, node, stateOf(former), stateOf(present), null))

@@ -144,7 +144,8 @@ final class SequenceRunner {
                 entry,
                 outcome));
       } else {
-        trials.add(new Trial(sequence, violations, machines, null, List.of(), List.of(), entry, outcome));
+        trials.add(
+            new Trial(sequence, violations, machines, null, List.of(), List.of(), entry, outcome));
       }
       sequence = wait.map(sequence::plus).orElse(null);
     }

@@ -38,7 +38,9 @@ public final class ComparisonReport {
     this.isBrief = isBrief;
   }
 
-  /** Returns the differences that the report lists. One that needs no fault is always among them. */
+  /**
+   * Returns the differences that the report lists. One that needs no fault is always among them.
+   */
   public List<Difference> select(Comparison comparison) {
     if (!isBrief) {
       return comparison.differences();

@@ -57,7 +57,10 @@ class ExploreAgainstTest {
   private String explore(String cluster, String... options) throws IOException {
     List<String> words =
         List.of(
-            "explore", write("new.yaml", cluster), "--output-dir", folder.resolve("out").toString());
+            "explore",
+            write("new.yaml", cluster),
+            "--output-dir",
+            folder.resolve("out").toString());
     return run(Stream.concat(words.stream(), Stream.of(options)).toArray(String[]::new));
   }
 
@@ -150,7 +153,8 @@ class ExploreAgainstTest {
 
   @Test
   void reportsAnOrderThatChangesNoDowntime() throws IOException {
-    String two = WEB.replace("constraints:", "  - {primitive: job, agent: 'systemd:job'}\nconstraints:");
+    String two =
+        WEB.replace("constraints:", "  - {primitive: job, agent: 'systemd:job'}\nconstraints:");
     String ordered = two + "  - {order: [start job, start web], kind: Optional}\n";
 
     assertThat(explore(two, "--against", write("old.yaml", ordered), "--max-sequences=1"))

@@ -120,7 +120,8 @@ class ExploreOutagesTest {
     Iterator<Duration> times = Stream.of(20, 40, 100, 340).map(Duration::ofSeconds).iterator();
     var limits = new Explorer.Limits(2, 100_000, Duration.ofMinutes(10), 1);
 
-    try (var progress = new ExplorationProgress(new PrintWriter(text), limits, "violation", times::next)) {
+    try (var progress =
+        new ExplorationProgress(new PrintWriter(text), limits, "violation", times::next)) {
       progress.progressed(1, 10, 30, 0);
       progress.progressed(1, 30, 30, 0);
       progress.progressed(2, 1000, 5000, 1);

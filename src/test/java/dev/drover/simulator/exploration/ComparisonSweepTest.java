@@ -200,15 +200,10 @@ class ComparisonSweepTest {
             .observedBy(facts -> facts.conclusions().forEach(each -> names.add(each.rule())));
     ScenarioSimulator simulator =
         new ScenarioSimulator(
-            (state, now) ->
-                observed.decideWithAgentCalls(
-                    state, now, DecisionDetail.DERIVATIONS),
+            (state, now) -> observed.decideWithAgentCalls(state, now, DecisionDetail.DERIVATIONS),
             start.scenario());
     start.scenario().steps().forEach(simulator::runUnchecked);
-    Fault loss =
-        Fault.of(
-            Fault.Kind.POWER_LOSS,
-            new NodeEvent.LosesPower("b"));
+    Fault loss = Fault.of(Fault.Kind.POWER_LOSS, new NodeEvent.LosesPower("b"));
     FaultSequence.EMPTY.plus(loss).steps().forEach(simulator::runUnchecked);
     names.removeIf(name -> BUILT_IN.catalogue().find(name).isEmpty());
     return names;

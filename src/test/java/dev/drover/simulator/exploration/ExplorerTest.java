@@ -327,7 +327,8 @@ class ExplorerTest {
             .plus(Fault.of(Fault.Kind.DAEMON_LOSS, new NodeEvent.DaemonFails("a")));
     FindingCollector collector = new FindingCollector(runner, start, List.of());
 
-    collector.add(sequence, runner.run(sequence, false, SequenceRunner.Detail.TABLE).get(0).violations());
+    collector.add(
+        sequence, runner.run(sequence, false, SequenceRunner.Detail.TABLE).get(0).violations());
 
     assertThat(collector.findings())
         .extracting(Finding::title)
@@ -364,7 +365,8 @@ class ExplorerTest {
                 Fault.Kind.SPLIT,
                 new ScenarioEvent.NetworkSplits(List.of(List.of("a"), List.of("b")))),
             Fault.of(Fault.Kind.SERVICE_FAILURE, new AgentEvent.ServiceDies("web", "a")))) {
-      for (SequenceRunner.Trial trial : runner.run(FaultSequence.EMPTY.plus(first), true, SequenceRunner.Detail.TABLE)) {
+      for (SequenceRunner.Trial trial :
+          runner.run(FaultSequence.EMPTY.plus(first), true, SequenceRunner.Detail.TABLE)) {
         FaultSequence all =
             new FaultSequence(
                 Stream.of(trial.sequence().faults(), trial.duringStep(), trial.whileIdle())

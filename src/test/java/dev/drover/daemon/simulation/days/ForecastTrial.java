@@ -15,7 +15,6 @@ import dev.drover.model.Role;
 import dev.drover.simulator.cluster.ServiceNames;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -148,7 +147,8 @@ final class ForecastTrial {
     String dryRun = command + " --dry-run";
     Map<String, String> forecasts = new LinkedHashMap<>();
     boolean isPolicy = command.startsWith("policy apply ");
-    forecasts.put("daemons", isPolicy ? compareRules(command.split(" ", -1)[2]) : onCluster(dryRun));
+    forecasts.put(
+        "daemons", isPolicy ? compareRules(command.split(" ", -1)[2]) : onCluster(dryRun));
     // Commands for a file use the built-in rules.
     if (!ONLY_FOR_CLUSTERS.matcher(command).matches()
         && shipped.file().scheduler() == SimulatedCluster.SCHEDULER) {

@@ -73,7 +73,9 @@ final class PolicyForecast {
       List<String> own =
           calls.stream().filter(call -> service.findPart(call.split(" ", -1)[1]) != null).toList();
       boolean hasAgent =
-          service.selfAndDescendants().noneMatch(part -> CheckConfig.NODE_AGENT.equals(part.agent()));
+          service
+              .selfAndDescendants()
+              .noneMatch(part -> CheckConfig.NODE_AGENT.equals(part.agent()));
       String outcome = outcomes.get(service.id());
       assertThat(own.isEmpty()).as("%s%s", outcomes, calls).isEqualTo(outcome == null || !hasAgent);
       Matcher target = TARGET.matcher(String.valueOf(outcome));
