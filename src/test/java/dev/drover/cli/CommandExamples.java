@@ -127,6 +127,9 @@ final class CommandExamples {
         for (ArgSpec argument : parse().matchedArgs()) {
           if (Stream.of(argument.auxiliaryTypes()).anyMatch(Path.class::equals)) {
             files.addAll(argument.originalStringValues());
+          } else if (argument.paramLabel().equals("built-in|DIR|FILE")) {
+            files.addAll(argument.originalStringValues());
+            files.remove("built-in");
           }
         }
       }

@@ -180,8 +180,11 @@ final class ForecastTrial {
             .isEqualTo(withForecastSigner(withForecastPrimary(calls, text), text)));
   }
 
-  /** Makes the comparison of {@code policy apply}, but leaves out the faults, which take long. */
-  private String compareRules(String rules) {
+  /**
+   * Makes the comparison of {@code policy apply}, but leaves out the faults, which take long. It
+   * reads a saved state, because a command would see the simulated chain as halted long ago.
+   */
+  private String compareRules(String rules) throws IOException {
     StringWriter json = new StringWriter();
     cluster.run(
         new PrintWriter(json),
@@ -192,7 +195,7 @@ final class ForecastTrial {
         "--max-sequences=1",
         "--output-as=json",
         "--output-dir=" + folder.resolve("differences"),
-        "--site=" + folder.resolve("ann.yaml"));
+        saveState().toString());
     return json.toString();
   }
 
