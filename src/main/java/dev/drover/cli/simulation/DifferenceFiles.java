@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -41,7 +42,7 @@ final class DifferenceFiles {
           listed.stream().limit(MAX_DIFFERENCES).toList(),
           difference -> save(difference, comparison.name()));
     } catch (UncheckedIOException failed) {
-      ScenarioFolder.warnOfFailure(folder, failed.getCause(), err);
+      ScenarioFolder.warnOfFailure(folder, Objects.requireNonNull(failed.getCause()), err);
       return comparison;
     }
   }
