@@ -15,7 +15,6 @@ import dev.drover.model.Role;
 import dev.drover.simulator.cluster.ServiceNames;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -148,7 +147,8 @@ final class ForecastTrial {
     String dryRun = command + " --dry-run";
     Map<String, String> forecasts = new LinkedHashMap<>();
     boolean isPolicy = command.startsWith("policy apply ");
-    forecasts.put("daemons", isPolicy ? compareRules(command.split(" ", -1)[2]) : onCluster(dryRun));
+    forecasts.put(
+        "daemons", isPolicy ? compareRules(command.split(" ", -1)[2]) : onCluster(dryRun));
     // Commands for a file use the built-in rules.
     if (!ONLY_FOR_CLUSTERS.matcher(command).matches()
         && shipped.file().scheduler() == SimulatedCluster.SCHEDULER) {
@@ -180,8 +180,11 @@ final class ForecastTrial {
             .isEqualTo(withForecastSigner(withForecastPrimary(calls, text), text)));
   }
 
-  /** Makes the comparison of {@code policy apply}, but leaves out the faults, which take long. */
-  private String compareRules(String rules) {
+  /**
+   * Makes the comparison of {@code policy apply}, but leaves out the faults, which take long. It
+   * reads a saved state, because a command would see the simulated chain as halted long ago.
+   */
+  private String compareRules(String rules) throws IOException {
     StringWriter json = new StringWriter();
     cluster.run(
         new PrintWriter(json),
@@ -192,7 +195,7 @@ final class ForecastTrial {
         "--max-sequences=1",
         "--output-as=json",
         "--output-dir=" + folder.resolve("differences"),
-        "--site=" + folder.resolve("ann.yaml"));
+        saveState().toString());
     return json.toString();
   }
 
