@@ -43,8 +43,7 @@ import picocli.CommandLine.Spec;
           + RulesTarget.DEFAULT_FOLDER
           + "). It is created if it does not exist."
     },
-    footer =
-        "  drover rules edit --rules my-policy failed stop keeps the resource from starting")
+    footer = "  drover rules edit --rules my-policy failed stop keeps the resource from starting")
 final class RulesEditCommand implements Callable<Integer> {
   private static final int MAX_LISTED_RULES = 20;
   private static final int MAX_WORDS_IN_FILE_NAME = 8;

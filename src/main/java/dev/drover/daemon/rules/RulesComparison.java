@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the decisions that new rules change: about the cluster as it is, and about the cluster
- * after the loss of each node. This is the quick preview of a rollback; {@code policy apply} explores
- * both policies in the command.
+ * after the loss of each node. This is the quick preview of a rollback; {@code policy apply}
+ * explores both policies in the command.
  */
 public final class RulesComparison {
   /**
