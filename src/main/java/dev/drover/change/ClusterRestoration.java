@@ -1,5 +1,6 @@
 package dev.drover.change;
 
+import dev.drover.state.PolicyHistory;
 import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationChange.Result;
 import dev.drover.change.ConfigurationChange.Target;
@@ -79,9 +80,10 @@ public final class ClusterRestoration {
       differences = store.shown().differences(saved, store::request);
       warnAboutMasks(saved.configuration());
     }
-    if (backup.policyHistory() != null && present.policyHistory() == null) {
+    PolicyHistory history = backup.policyHistory();
+    if (history != null && history.findPrevious().isPresent() && present.policyHistory() == null) {
       warn.accept(
-          "the leader runs 0.7.0, so the earlier revisions of the policy are not restored\nhint: restore the backup again after the upgrade");
+          "the leader runs 0.7.0, so the earlier revisions of the policy are not restored");
     }
     if (plan.hasNewRules()) {
       if (mode.isGuarded()) {

@@ -194,9 +194,13 @@ public sealed interface MemberRequest {
     }
   }
 
-  /** Asks a member for its revisions of the policy, unless they have this digest. */
+  /**
+   * Asks a member for its revisions of the policy, unless they have this digest.
+   *
+   * @param index that of the entry which has applied the leader's rules
+   */
   @Verb("member-policy-history")
-  record ShowPolicyHistory(String digest) implements MemberRequest {
+  record ShowPolicyHistory(long index, String digest) implements MemberRequest {
     @Override
     public Map<String, String> arguments() {
       return ArgumentBinding.write(this).values();

@@ -78,7 +78,7 @@ public final class MemberRequests {
     add(
         CompileStoredRules.class,
         sent -> new CompileStoredRules(without(TRIED, sent), triedIn(sent)));
-    add(ShowPolicyHistory.class, sent -> new ShowPolicyHistory(sent.getOrDefault("digest", "")));
+    add(ShowPolicyHistory.class, sent -> new ShowPolicyHistory(Long.parseLong(sent.getOrDefault("index", "0")), sent.getOrDefault("digest", "")));
     add(ShowCondition.class, sent -> new ShowCondition());
     add(ShowFollowedLeader.class, sent -> new ShowFollowedLeader());
     add(ShowOwnState.class, sent -> new ShowOwnState());
@@ -129,7 +129,7 @@ public final class MemberRequests {
   }
 
   static Map<String, String> withTried(@Nullable CompiledPolicy tried, Map<String, String> files) {
-    return tried == null ? files : with(TRIED, tried.toText(), files);
+    return tried == null ? without(TRIED, files) : with(TRIED, tried.toText(), files);
   }
 
   private static @Nullable CompiledPolicy triedIn(Map<String, String> arguments) {

@@ -944,6 +944,7 @@ public sealed interface OperatorRequest {
       String author = files.remove("author");
       Long time = files.remove("time") == null ? null : arguments.requireNumber("time");
       String message = files.remove("message");
+      PolicyRevision.checkLine("author", author);
       PolicyRevision.checkMessage(message);
       return new RestoreRevision(new PolicyRevision(files, author, time, message));
     }

@@ -27,7 +27,7 @@ public record PolicyRevision(
   /** Stands for the fingerprint of the built-in rules, which change with each release. */
   public static final String BUILT_IN = "built-in";
 
-  private static final int MAX_MESSAGE_LENGTH = 200;
+  private static final int MAX_LINE_LENGTH = 200;
 
   public PolicyRevision {
     files = Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(files)));
@@ -49,21 +49,26 @@ public record PolicyRevision(
    * @throws IllegalArgumentException unless it is null, or one short line
    */
   public static void checkMessage(@Nullable String message) {
-    if (message == null) {
+    checkLine("message", message);
+  }
+
+  /** Like {@link #checkMessage}, for the text with this name. */
+  public static void checkLine(String name, @Nullable String text) {
+    if (text == null) {
       return;
     }
-    int length = message.codePointCount(0, message.length());
-    if (message.isBlank()) {
-      throw new IllegalArgumentException("the message is empty, expected some words");
+    int length = text.codePointCount(0, text.length());
+    if (text.isBlank()) {
+      throw new IllegalArgumentException("the " + name + " is empty, expected some words");
     }
-    if (length > MAX_MESSAGE_LENGTH) {
+    if (length > MAX_LINE_LENGTH) {
       throw new IllegalArgumentException(
-          "the message has %d characters, expected at most %d"
-              .formatted(length, MAX_MESSAGE_LENGTH));
+          "the %s has %d characters, expected at most %d".formatted(name, length, MAX_LINE_LENGTH));
     }
-    if (message.chars().anyMatch(Character::isISOControl)) {
+    if (text.chars().anyMatch(Character::isISOControl)) {
       throw new IllegalArgumentException(
-          "the message has a line break or another control character, expected one line of text");
+          "the %s has a line break or another control character, expected one line of text"
+              .formatted(name));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.drover.cli.policy;
 
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ExitCode;
@@ -38,7 +39,7 @@ final class PolicyRollbackCommand implements Callable<Integer> {
   @Option(names = "--dry-run", description = "Only print what would change.")
   private boolean isDryRun;
 
-  @Option(names = "--force", description = "Roll back even if services stop or fencing changes.")
+  @Option(names = "--force", description = "Roll back without the preview, even if services stop or fencing changes.")
   private boolean isForced;
 
   @Mixin private ProgressOption progress = new ProgressOption();
@@ -65,14 +66,25 @@ final class PolicyRollbackCommand implements Callable<Integer> {
           "Nothing to roll back: %s is the current revision".formatted(fingerprint));
     }
     sender.print("Rollback to revision " + RevisionReport.describe(target));
-    progress.begin("Compiling the rules, and simulating their effect", sender.err());
-    int previewExitCode =
-        sender.sendAndPrint(new PreviewRules(target.files(), isForced || isDryRun, true));
-    if (isDryRun || (previewExitCode != ExitCode.OK.number() && !isForced)) {
-      return previewExitCode;
+    if (isDryRun || !isForced) {
+      int previewExitCode = preview(sender, target);
+      if (isDryRun || previewExitCode != ExitCode.OK.number()) {
+        return previewExitCode;
+      }
     }
     progress.begin(RulesCommit.STEP, sender.err());
     return commit.rollBack(sender, history.current(), target, state.rulesIndex());
+  }
+
+  private int preview(CommandSender sender, PolicyRevision target) throws IOException {
+    progress.begin("Compiling the rules, and simulating their effect", sender.err());
+    CommandResponse response = sender.send(new PreviewRules(target.files(), isDryRun, true));
+    return sender.print(
+        response.exitCode() == CommandResponse.TIMED_OUT
+            ? response.withText(
+                response.text()
+                    + "\nhint: if the current rules are the cause, roll back with `--force`, which does not run them")
+            : response);
   }
 
   private PolicyRevision select(PolicyHistory history) throws FailedCommandException {

@@ -45,7 +45,7 @@ public final class ClusterRules {
 
   private @Nullable TransitionPlanner compiledPlanner;
 
-  /** The rules that {@link #prepare} has compiled last, or is compiling. */
+  /** The rules that {@link #prepare} has compiled, or is compiling, while they are current. */
   private Map<String, String> preparedFiles = Map.of();
 
   /** Whether {@link #prepare} is compiling, or pauses after a failure. */
@@ -218,6 +218,10 @@ public final class ClusterRules {
    */
   public void prepare(NodeContext context, Runnable onReloaded) {
     Map<String, String> files = replicatedState.current().snapshot().rules();
+    if (!files.equals(preparedFiles)) {
+      // After a rollback, the rules that were prepared earlier must be compiled again.
+      preparedFiles = Map.of();
+    }
     boolean isNeeded =
         rules.uses(files)
             ? rules.needsReload()

@@ -46,7 +46,7 @@ public final class RulesComparison {
     /** Adds why the built-in rules have taken the place of the current ones. */
     public RulesChanges afterFailure(String failure) {
       return new RulesChanges(
-          "The current rules fail, so these are compared with the built-in rules: %s%n%s"
+          "The current rules fail, so these are compared with the rules that take their place: %s%n%s"
               .formatted(failure, text),
           isHarmful);
     }

@@ -156,7 +156,10 @@ class PolicyRevisionsTest {
     cluster.waitUntil("the rules fail", () -> run("status").contains("not in use"));
     assertThat(run("policy", "apply", write("a").toString())).startsWith("65\n");
 
-    assertThat(succeed("policy", "rollback")).contains("The current rules fail");
+    // The previous revision decides meanwhile, so only the built-in rules would move the service.
+    assertThat(succeed("policy", "rollback", "built-in", "--dry-run"))
+        .doesNotContain("same decisions");
+    assertThat(succeed("policy", "rollback")).contains("The current rules fail", "same decisions");
 
     cluster.waitUntil("the rules work", () -> !run("status").contains("not in use"));
     assertThat(run("status")).doesNotContain("cannot load");

@@ -51,7 +51,15 @@ public final class PolicyHistoryRepair {
 
   /** Returns this member's revisions as JSON, or no text if the leader has the same. */
   public CommandResponse answer(ShowPolicyHistory question) {
-    PolicyHistory own = PolicyHistory.of(snapshot());
+    return answer(question, snapshot());
+  }
+
+  static CommandResponse answer(ShowPolicyHistory question, ClusterStateSnapshot state) {
+    if (state.rulesIndex() != question.index()) {
+      // A member that lags behind would bring back revisions that the cluster has replaced.
+      return CommandResponse.unavailable("this member has not applied the leader's rules yet");
+    }
+    PolicyHistory own = PolicyHistory.of(state);
     boolean isSame = own.digest().equals(question.digest());
     return CommandResponse.ok(isSame ? "" : new String(MessageCodec.toJson(own), UTF_8));
   }
@@ -65,7 +73,7 @@ public final class PolicyHistoryRepair {
     askedMembers.retainAll(members);
     for (String member : members) {
       if (askedMembers.add(member)) {
-        ShowPolicyHistory question = new ShowPolicyHistory(PolicyHistory.of(snapshot()).digest());
+        ShowPolicyHistory question = new ShowPolicyHistory(snapshot().rulesIndex(), PolicyHistory.of(snapshot()).digest());
         dependencies
             .messaging()
             .pendingRequests()

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.changes;
 
+import java.util.function.Function;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -39,10 +40,14 @@ public final class RulesTrialHandler {
   public record Candidate(
       Map<String, String> files, RulesOrigin origin, @Nullable CompiledPolicy tried) {}
 
+  /** Each trial is a process, and the machine's memory belongs to its services. */
+  private static final int MAX_TRIALS = 2;
+
   private final NodeContext context;
   private final ReplicatedState replicatedState;
   private final ClusterRules rules;
   private final PreviewedRules previewed;
+  private int runningTrials;
 
   public RulesTrialHandler(
       NodeContext context, ReplicatedState replicatedState, ClusterRules rules) {
@@ -63,8 +68,9 @@ public final class RulesTrialHandler {
     // Rules that fail could use up the time or memory of the trial, and so prevent a rollback.
     String failure = command.isStored() ? rules.problem() : null;
     ClusterStateSnapshot present =
-        failure == null ? view.snapshot() : RulesTrial.withRules(view.snapshot(), Map.of());
+        failure == null ? view.snapshot() : RulesTrial.withRules(view.snapshot(), rules.filesForReports());
     startOnOwnThread(
+        isWayBack(command.files(), origin),
         () -> {
           RulesChanges compared =
               rules
@@ -88,7 +94,28 @@ public final class RulesTrialHandler {
   /** Responds to the leader whether this member can use some rules. */
   public void answer(
       Candidate candidate, Future<?> disconnection, Consumer<CommandResponse> respond) {
-    load(candidate, disconnection, compiled -> respond.accept(CommandResponse.ok("")), respond);
+    load(candidate, disconnection, loaded -> () -> respond.accept(CommandResponse.ok("")), respond);
+  }
+
+  /**
+   * Tries and loads rules on the leader.
+   *
+   * @param onLoaded receives their classes; null for the built-in rules
+   */
+  void loadAndShare(
+      Candidate candidate,
+      Future<?> disconnection,
+      Consumer<@Nullable CompiledPolicy> onLoaded,
+      Consumer<CommandResponse> onFailure) {
+    load(
+        candidate,
+        disconnection,
+        loaded -> {
+          CompiledPolicy classes =
+              candidate.files.isEmpty() ? null : CompiledPolicy.of(loaded.compilations());
+          return () -> onLoaded.accept(classes);
+        },
+        onFailure);
   }
 
   /**
@@ -96,12 +123,12 @@ public final class RulesTrialHandler {
    * trial is not repeated where these are the same.
    *
    * @param disconnection is done once nobody waits for the result, which ends the trial
-   * @param onLoaded receives the classes of the rules
+   * @param onLoaded runs on the trial's thread, and returns what follows on the event loop
    */
-  void load(
+  private void load(
       Candidate candidate,
       Future<?> disconnection,
-      Consumer<CompiledPolicy> onLoaded,
+      Function<LoadedRules, Runnable> onLoaded,
       Consumer<CommandResponse> onFailure) {
     Instant now = context.clock().instant();
     ReplicatedState.View view = replicatedState.current();
@@ -110,19 +137,20 @@ public final class RulesTrialHandler {
         previewed.includes(candidate.files, view.snapshot())
             && context.site().workerNodes().isEmpty();
     startOnOwnThread(
+        isWayBack(candidate.files, candidate.origin),
         () -> {
           LoadedRules loaded = tryAndLoad(candidate, wasPreviewed, view, now);
           if (MigrationHandler.isDisregarded(loaded.planner(), view.state(), now)) {
             throw new IllegalArgumentException(MigrationHandler.DISREGARDED);
           }
-          CompiledPolicy compiled = CompiledPolicy.of(loaded.compilations());
+          Runnable next = onLoaded.apply(loaded);
           return () -> {
             if (candidate.origin == RulesOrigin.NEW) {
               rules.keepCompiled(candidate.files, loaded.planner());
             } else {
               rules.keepRestorable(candidate.files, loaded.planner());
             }
-            onLoaded.accept(compiled);
+            next.run();
           };
         },
         disconnection,
@@ -148,11 +176,21 @@ public final class RulesTrialHandler {
   /**
    * Loads or tries rules on a thread of their own.
    *
+   * @param isWayBack whether the work may use the room that is kept for a rollback
    * @param work returns what is done with its result on the event loop
    * @param onFailure receives the response on the event loop if the work fails
    */
   private void startOnOwnThread(
-      Supplier<Runnable> work, Future<?> disconnection, Consumer<CommandResponse> onFailure) {
+      boolean isWayBack, Supplier<Runnable> work, Future<?> disconnection, Consumer<CommandResponse> onFailure) {
+    if (runningTrials >= (isWayBack ? 2 * MAX_TRIALS : MAX_TRIALS)) {
+      onFailure.accept(
+          CommandResponse.of(
+              CommandResponse.TIMED_OUT,
+              "%d trials of rules are running, which is the limit%nhint: retry when one has ended, or interrupt its command"
+                  .formatted(runningTrials)));
+      return;
+    }
+    runningTrials++;
     context
         .machine()
         .newThread("rules")
@@ -163,8 +201,13 @@ public final class RulesTrialHandler {
           } catch (Throwable failure) {
             next = () -> onFailure.accept(toResponse(failure));
           }
+          context.loop().execute(() -> runningTrials--);
           context.loop().execute(next);
         });
+  }
+
+  private static boolean isWayBack(Map<String, String> files, RulesOrigin origin) {
+    return files.isEmpty() || origin == RulesOrigin.STORED;
   }
 
   private static CommandResponse toResponse(Throwable failure) {
@@ -183,6 +226,11 @@ public final class RulesTrialHandler {
 
   private NodeLossRehearsal rehearsal() {
     return new NodeLossRehearsal(members(), context.site().workerNodes());
+  }
+
+  /** Returns the index of the entry that has applied the present rules. */
+  long rulesIndex() {
+    return replicatedState.current().snapshot().rulesIndex();
   }
 
   /** Returns the members that decide, which witnesses do not. */

@@ -69,7 +69,7 @@ public final class RulesUpdateHandler {
   /** Changes the rules once every member has compiled them. */
   public void apply(ApplyRules command, LeaderCommandContext request) {
     if (areMembersReady(command.skipsMissingMembers(), SKIP_HINT, request)) {
-      compileOnMembers(command.files(), RulesOrigin.NEW, request, () -> append(command, request));
+      compileOnMembers(command.files(), RulesOrigin.NEW, request, prepareCommit(command, request));
     }
   }
 
@@ -84,7 +84,7 @@ public final class RulesUpdateHandler {
   public void restore(RestoreRules command, LeaderCommandContext request) {
     ApplyRules change = command.change();
     if (areMembersReady(change.skipsMissingMembers(), SKIP_HINT, request)) {
-      compileOnMembers(change.files(), RulesOrigin.STORED, request, () -> append(change, request));
+      compileOnMembers(change.files(), RulesOrigin.STORED, request, prepareCommit(change, request));
     }
   }
 
@@ -134,11 +134,11 @@ public final class RulesUpdateHandler {
             .filter(reachableNodes.names()::contains)
             .sorted()
             .toList();
-    trials.load(
+    trials.loadAndShare(
         new Candidate(files, origin, null),
         request.disconnection(),
         compiled -> {
-          boolean fits = compiled.toText().length() <= MAX_SHARED_CHARACTERS;
+          boolean fits = compiled != null && compiled.toText().length() <= MAX_SHARED_CHARACTERS;
           askFollowers(
               followers, new Candidate(files, origin, fits ? compiled : null), request, onCompiled);
         },
@@ -208,10 +208,16 @@ public final class RulesUpdateHandler {
         .map(exitCode -> CommandResponse.of(exitCode, text));
   }
 
-  private void append(ApplyRules change, LeaderCommandContext request) {
+  /** A trial can take minutes, and must not undo what somebody else applies meanwhile. */
+  private Runnable prepareCommit(ApplyRules change, LeaderCommandContext request) {
+    long expectedIndex = change.expectedIndex() < 0 ? trials.rulesIndex() : change.expectedIndex();
+    return () -> append(change, expectedIndex, request);
+  }
+
+  private void append(ApplyRules change, long expectedIndex, LeaderCommandContext request) {
     logEntryAppender.append(
         new LogEntry.RulesChange(
-            change.expectedIndex(),
+            expectedIndex,
             change.files(),
             request.requestedBy(),
             context.currentTimeMillis(),

@@ -199,6 +199,28 @@ class PolicyDeploymentTest {
   }
 
   @Test
+  void slowChangesNeitherOverwriteEachOtherNorPileUp() {
+    try (ScriptedCluster cluster = startCountingLoads()) {
+      String leader = cluster.awaitLeader();
+      List<CommandResponse> responses = new ArrayList<>();
+      cluster.machine(leader).process().threads.pauseThread("rules");
+      for (String text : List.of("// one", "// two", "// three")) {
+        cluster.simulation.operator.send(
+            leader, "policy-apply", Map.of(OWN_FILE, text), responses::add);
+      }
+      cluster.runFor(Duration.ofSeconds(2));
+      cluster.machine(leader).process().threads.resume();
+      cluster.await("all have a response", () -> responses.size() == 3);
+
+      assertThat(responses).filteredOn(CommandResponse::succeeded).hasSize(1);
+      assertThat(responses)
+          .extracting(CommandResponse::text)
+          .anyMatch(text -> text.contains("2 trials of rules are running"))
+          .anyMatch(text -> text.contains("another operator may have changed it"));
+    }
+  }
+
+  @Test
   void trialsEndWhenTheirClientLeaves() {
     try (ScriptedCluster cluster = startCountingLoads()) {
       String leader = cluster.awaitLeader();
