@@ -1,6 +1,5 @@
 package dev.drover.change;
 
-import dev.drover.state.PolicyHistory;
 import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationChange.Result;
 import dev.drover.change.ConfigurationChange.Target;
@@ -26,6 +25,7 @@ import dev.drover.protocol.OperatorRequest.RestoreRevision;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
 import dev.drover.state.EligibilityRecord;
+import dev.drover.state.PolicyHistory;
 import dev.drover.state.PolicyRevision;
 import dev.drover.state.StopOption;
 import java.io.IOException;
@@ -82,8 +82,7 @@ public final class ClusterRestoration {
     }
     PolicyHistory history = backup.policyHistory();
     if (history != null && history.findPrevious().isPresent() && present.policyHistory() == null) {
-      warn.accept(
-          "the leader runs 0.7.0, so the earlier revisions of the policy are not restored");
+      warn.accept("the leader runs 0.7.0, so the earlier revisions of the policy are not restored");
     }
     if (plan.hasNewRules()) {
       if (mode.isGuarded()) {

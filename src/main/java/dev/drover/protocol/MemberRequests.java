@@ -78,7 +78,11 @@ public final class MemberRequests {
     add(
         CompileStoredRules.class,
         sent -> new CompileStoredRules(without(TRIED, sent), triedIn(sent)));
-    add(ShowPolicyHistory.class, sent -> new ShowPolicyHistory(Long.parseLong(sent.getOrDefault("index", "0")), sent.getOrDefault("digest", "")));
+    add(
+        ShowPolicyHistory.class,
+        sent ->
+            new ShowPolicyHistory(
+                Long.parseLong(sent.getOrDefault("index", "0")), sent.getOrDefault("digest", "")));
     add(ShowCondition.class, sent -> new ShowCondition());
     add(ShowFollowedLeader.class, sent -> new ShowFollowedLeader());
     add(ShowOwnState.class, sent -> new ShowOwnState());

@@ -71,8 +71,11 @@ class MemberRequestTest {
         "member-check-policy",
         Map.of("own.drl", "text", "#tried", "1f AA=="));
     assertSentAs(
-        new MemberRequest.ShowPolicyHistory(7, "1f"), "member-policy-history", Map.of("index", "7", "digest", "1f"));
-    assertThat(new MemberRequest.CompileRules(Map.of("#tried", "a user's file"), null).arguments()).isEmpty();
+        new MemberRequest.ShowPolicyHistory(7, "1f"),
+        "member-policy-history",
+        Map.of("index", "7", "digest", "1f"));
+    assertThat(new MemberRequest.CompileRules(Map.of("#tried", "a user's file"), null).arguments())
+        .isEmpty();
     assertSentAs(new MemberRequest.ShowCondition(), "member-condition", Map.of());
     assertSentAs(new MemberRequest.ShowFollowedLeader(), "member-followed-leader", Map.of());
     assertSentAs(new MemberRequest.ShowOwnState(), "member-own-state", Map.of());

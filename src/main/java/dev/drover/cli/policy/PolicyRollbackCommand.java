@@ -1,6 +1,5 @@
 package dev.drover.cli.policy;
 
-import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ExitCode;
@@ -8,6 +7,7 @@ import dev.drover.cli.common.ProgressOption;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.PreviewRules;
 import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.state.PolicyHistory;
@@ -39,7 +39,9 @@ final class PolicyRollbackCommand implements Callable<Integer> {
   @Option(names = "--dry-run", description = "Only print what would change.")
   private boolean isDryRun;
 
-  @Option(names = "--force", description = "Roll back without the preview, even if services stop or fencing changes.")
+  @Option(
+      names = "--force",
+      description = "Roll back without the preview, even if services stop or fencing changes.")
   private boolean isForced;
 
   @Mixin private ProgressOption progress = new ProgressOption();

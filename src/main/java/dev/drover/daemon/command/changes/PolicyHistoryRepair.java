@@ -73,7 +73,8 @@ public final class PolicyHistoryRepair {
     askedMembers.retainAll(members);
     for (String member : members) {
       if (askedMembers.add(member)) {
-        ShowPolicyHistory question = new ShowPolicyHistory(snapshot().rulesIndex(), PolicyHistory.of(snapshot()).digest());
+        ShowPolicyHistory question =
+            new ShowPolicyHistory(snapshot().rulesIndex(), PolicyHistory.of(snapshot()).digest());
         dependencies
             .messaging()
             .pendingRequests()

@@ -1,6 +1,5 @@
 package dev.drover.daemon.command.changes;
 
-import java.util.function.Function;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +68,9 @@ public final class RulesTrialHandler {
     // Rules that fail could use up the time or memory of the trial, and so prevent a rollback.
     String failure = command.isStored() ? rules.problem() : null;
     ClusterStateSnapshot present =
-        failure == null ? view.snapshot() : RulesTrial.withRules(view.snapshot(), rules.filesForReports());
+        failure == null
+            ? view.snapshot()
+            : RulesTrial.withRules(view.snapshot(), rules.filesForReports());
     startOnOwnThread(
         isWayBack(command.files(), origin),
         () -> {
@@ -181,7 +183,10 @@ public final class RulesTrialHandler {
    * @param onFailure receives the response on the event loop if the work fails
    */
   private void startOnOwnThread(
-      boolean isWayBack, Supplier<Runnable> work, Future<?> disconnection, Consumer<CommandResponse> onFailure) {
+      boolean isWayBack,
+      Supplier<Runnable> work,
+      Future<?> disconnection,
+      Consumer<CommandResponse> onFailure) {
     if (runningTrials >= (isWayBack ? 2 * MAX_TRIALS : MAX_TRIALS)) {
       onFailure.accept(
           CommandResponse.of(
