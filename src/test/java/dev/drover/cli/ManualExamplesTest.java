@@ -1,5 +1,6 @@
 package dev.drover.cli;
 
+import java.util.regex.MatchResult;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,6 +27,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * ReadmeIT} covers the README.
  */
 class ManualExamplesTest {
+  /** Text in double quotes belongs to one word, and keeps its quotes. */
+  private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*\"|\\S)+");
+
   /** A command after an optional prompt, without a comment, a redirection or a second command. */
   private static final Pattern COMMAND =
       Pattern.compile("(?:\\S*[$#] )?(?:\\./)?drover (.*?)(?: +(?:#|>|&&).*)?");
@@ -152,7 +156,7 @@ class ManualExamplesTest {
     for (String line : block.text().replace("\\\n", " ").lines().toList()) {
       Matcher command = COMMAND.matcher(line);
       if (command.matches()) {
-        List<String> words = List.of(command.group(1).split(" +"));
+        List<String> words = WORD.matcher(command.group(1)).results().map(MatchResult::group).toList();
         commands.add(
             new Command(line, new CommandExamples.Example(line, words), new ArrayList<>()));
       } else if (!commands.isEmpty() && !line.equals("…")) {
