@@ -78,7 +78,7 @@ class Bench(contextlib.ExitStack):
         cluster = self.clusters[release.name]
         write_inputs(cluster.work, self.shape, command, release.drover)
         before, daemons_before = processor_seconds(), cluster.processor_seconds_with_children()
-        seconds = elapsed(cluster.drover, *command.line.split(), codes=command.exit_codes)
+        seconds = elapsed(cluster.drover, *command.words(release is self.comparison.current), codes=command.exit_codes)
         if command.undo:
             cluster.await_quiet()
         cost = Cost(command=processor_seconds() - before, daemons=cluster.processor_seconds_with_children() - daemons_before, elapsed=seconds)

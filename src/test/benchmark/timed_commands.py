@@ -35,10 +35,14 @@ class Command:
     is_live: bool = False
     undo: str = ""  # returns the cluster to its former state; only a command that changes it has one
     exit_codes: tuple[int, ...] = (0,)
+    new_options: str = ""  # the previous release lacks them, and runs the line alone
 
     @property
     def label(self) -> str:
-        return f"{'live' if self.is_live else 'offline'} `{self.line}`"
+        return f"{'live' if self.is_live else 'offline'} `{' '.join(self.words(is_current=True))}`"
+
+    def words(self, is_current: bool) -> list[str]:
+        return self.line.split() + (self.new_options.split() if is_current else [])
 
 
 def live(line: str, undo: str = "", exit_codes: tuple[int, ...] = (0,)) -> Command:
@@ -78,6 +82,7 @@ COMMANDS = (
     live("resource switchover db0-clone --watch-for=1s", undo="resource clear db0-clone"),
     live("node standby node3", undo="node unstandby node3"),
     live(f"policy apply {POLICY}", undo="policy apply --built-in"),
+    Command(f"policy apply {POLICY}", is_live=True, undo="policy apply --built-in", new_options="--force --time-limit=0"),
 )
 
 
