@@ -132,7 +132,7 @@ class SleeperCluster(Cluster):
             self.drover("policy", "init", policy)
         rule = policy / "3-score/fast-disk.drl"
         rule.write_text(re.sub(r"Score\(\d+\)", f"Score({score})", rule.read_text()))
-        self.drover("policy", "apply", policy)
+        self.drover("policy", "apply", "--force", "--time-limit=0", policy)
 
     def environment(self, node: str = "operator") -> dict[str, str]:
         return super().environment(node)

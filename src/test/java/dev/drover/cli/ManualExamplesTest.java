@@ -1,6 +1,5 @@
 package dev.drover.cli;
 
-import java.util.regex.MatchResult;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -156,7 +156,8 @@ class ManualExamplesTest {
     for (String line : block.text().replace("\\\n", " ").lines().toList()) {
       Matcher command = COMMAND.matcher(line);
       if (command.matches()) {
-        List<String> words = WORD.matcher(command.group(1)).results().map(MatchResult::group).toList();
+        List<String> words =
+            WORD.matcher(command.group(1)).results().map(MatchResult::group).toList();
         commands.add(
             new Command(line, new CommandExamples.Example(line, words), new ArrayList<>()));
       } else if (!commands.isEmpty() && !line.equals("…")) {

@@ -5,6 +5,7 @@ import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.OutputOption;
+import dev.drover.cli.common.PolicyParts;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.cli.simulation.PolicyDiffCommand;
@@ -110,6 +111,7 @@ public final class PolicyCommand extends CommandWithSubcommands {
   }
 
   private StoredRules readRules(Path folder) throws IOException {
+    PolicyParts.reject(folder);
     SkippedRuleFiles.reject(folder);
     Optional<Policy> policy = Policy.read(folder);
     return RuleDirectory.accept(

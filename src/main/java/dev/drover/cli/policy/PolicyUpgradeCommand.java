@@ -97,7 +97,7 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
     Path folder = Objects.requireNonNullElse(target, Path.of(PolicyInitCommand.DEFAULT_FOLDER));
     save(migrated, folder, Map.of());
     StoredRules policy = RuleMigration.stamp(StoredRules.ofFiles(filesOf(migrated)));
-    return deployment.run(sender, site, policy, null, state.rulesIndex());
+    return deployment.run(sender, site, policy, null, state);
   }
 
   private int upgradeDirectory(Path original) throws IOException, InputException {

@@ -2,6 +2,7 @@ package dev.drover.cli.policy;
 
 import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.CommandSender;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.ProgressOption;
 import dev.drover.cli.common.RuleWarnings;
@@ -13,8 +14,8 @@ import dev.drover.format.InputException;
 import dev.drover.model.DurationParser;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
-import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.StoredRules;
+import dev.drover.state.ClusterStateSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,7 +38,7 @@ final class RulesDeployment {
   @Option(
       names = "--force",
       description =
-          "Apply the rules even if they cause a new lasting outage, fencing or violation, or could not be compared.")
+          "Apply the rules even if they stop a service or instance, change who is fenced, violate a check of safety, or could not be compared.")
   private boolean isForced;
 
   @Option(
@@ -50,9 +51,10 @@ final class RulesDeployment {
   @Mixin private ProgressOption progress = new ProgressOption();
 
   /** Rejects a policy that names what the cluster lacks, unless the operator accepts that. */
-  private void checkNames(CommandSender sender, Path policy) throws IOException {
+  private void checkNames(CommandSender sender, Path policy, ClusterStateSnapshot present)
+      throws IOException {
     progress.begin("Checking the names in the policy", sender.err());
-    ClusterState state = RulesTrial.readState(PolicyCommand.fetchState(sender));
+    ClusterState state = RulesTrial.readState(present);
     int unknown = RuleWarnings.printUnknownNames(policy, List.of(state), sender.err());
     // A policy may be applied before the first configuration.
     if (unknown > 0 && !isForced && !isDryRun && !state.configuration().resources().isEmpty()) {
@@ -75,22 +77,22 @@ final class RulesDeployment {
       return apply(sender, rules, ANY_INDEX);
     }
     // The comparison takes a while, and says nothing about rules that others apply meanwhile.
-    long comparedIndex = isForced ? ANY_INDEX : PolicyCommand.fetchState(sender).rulesIndex();
+    ClusterStateSnapshot present = PolicyCommand.fetchState(sender);
     if (folder == null) {
-      return run(sender, site, rules, null, comparedIndex);
+      return run(sender, site, rules, null, present);
     }
     RuleWarnings.printIfManifestIsMissing(folder, sender.err());
     if (rules.isPolicy()) {
-      checkNames(sender, folder);
+      checkNames(sender, folder, present);
     }
-    return run(sender, site, rules, folder, comparedIndex);
+    return run(sender, site, rules, folder, present);
   }
 
   /**
    * Prints which outcomes the rules change, and applies them unless that is dangerous.
    *
    * @param folder the directory of the rules; null if they have none
-   * @param expectedIndex the index of the rules that are to be replaced, or {@link #ANY_INDEX}
+   * @param present the cluster with the rules that are to be replaced
    * @return the exit code
    */
   int run(
@@ -98,11 +100,12 @@ final class RulesDeployment {
       SiteOption site,
       StoredRules rules,
       @Nullable Path folder,
-      long expectedIndex)
+      ClusterStateSnapshot present)
       throws IOException, InputException {
     Runnable printWarnings =
         folder == null ? () -> {} : RuleWarnings.findInBackground(folder, sender.err());
-    Optional<String> objection = preview(sender, site, rules, folder);
+    Optional<String> objection =
+        preview(sender, site, rules, folder, new StoredRules(present.rules()));
     printWarnings.run();
     if (isDryRun) {
       objection.ifPresent(reason -> sender.warn(reason + ", so applying them needs `--force`"));
@@ -114,7 +117,7 @@ final class RulesDeployment {
               "nothing was changed: %s%nhint: use `--force` to apply them anyway"
                   .formatted(objection.get())));
     }
-    return apply(sender, rules, expectedIndex);
+    return apply(sender, rules, present.rulesIndex());
   }
 
   private int apply(CommandSender sender, StoredRules rules, long expectedIndex)
@@ -125,7 +128,11 @@ final class RulesDeployment {
 
   /** Prints the comparison with the current rules, and returns why they need {@code --force}. */
   private Optional<String> preview(
-      CommandSender sender, SiteOption site, StoredRules rules, @Nullable Path folder)
+      CommandSender sender,
+      SiteOption site,
+      StoredRules rules,
+      @Nullable Path folder,
+      StoredRules applied)
       throws IOException, InputException {
     Duration limit = readTimeLimit();
     if (limit.isZero()) {
@@ -134,12 +141,12 @@ final class RulesDeployment {
     progress.begin("Compiling the rules, and simulating their effect", sender.err());
     PolicyPreview preview = new PolicyPreview(rules, folder, sender.printer().out(), sender.err());
     try {
-      return preview.run(site, limit);
-    } catch (InvalidRulesException failure) {
+      return preview.run(site, applied, limit);
+    } catch (IOException | InputException | RuntimeException | OutOfMemoryError failure) {
       if (isDryRun || !isForced) {
         throw failure;
       }
-      sender.warn("these rules fail in the comparison: " + failure.getMessage());
+      sender.warn("the comparison has failed: " + String.join("\n", Diagnostics.messages(failure)));
       return Optional.empty();
     }
   }

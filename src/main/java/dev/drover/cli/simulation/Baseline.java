@@ -1,13 +1,16 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.cli.common.PolicyParts;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
+import dev.drover.format.SpellingSuggestion;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +26,10 @@ record Baseline(@Nullable Path file, @Nullable Path rulesFolder, boolean hasBuil
     List<Path> paths = pathsIn(values);
     for (Path path : paths) {
       if (!Files.exists(path)) {
+        rejectMisspeltBuiltIn(path.toString());
         throw new NoSuchFileException(path.toString());
       }
+      PolicyParts.reject(path);
     }
     List<Path> folders = paths.stream().filter(Files::isDirectory).toList();
     List<Path> files = paths.stream().filter(path -> !folders.contains(path)).toList();
@@ -37,6 +42,13 @@ record Baseline(@Nullable Path file, @Nullable Path rulesFolder, boolean hasBuil
         files.isEmpty() ? null : files.get(0),
         folders.isEmpty() ? null : folders.get(0),
         values.contains(BUILT_IN));
+  }
+
+  private static void rejectMisspeltBuiltIn(String value) {
+    if (SpellingSuggestion.closest(value, Set.of(BUILT_IN)).isPresent()) {
+      throw UsageException.unknownWord(
+          value, "a file, a directory or `built-in`", Set.of(BUILT_IN));
+    }
   }
 
   static List<Path> pathsIn(List<String> values) {

@@ -1,5 +1,6 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.SiteOption;
@@ -248,6 +249,13 @@ public final class ExploreCommand implements Callable<Integer>, Watchable {
   private int compare(ExploredCluster former, ExploredCluster present, Explorer.Limits limits)
       throws IOException, InputException {
     PrintWriter err = spec.commandLine().getErr();
+    if (former.start().equals(present.start())
+        && former.rules().engine().isPackaged()
+        && present.rules().engine().isPackaged()) {
+      Diagnostics.warning(
+          err,
+          "both sides have this cluster and the built-in rules\nhint: name your policy with `--rules`");
+    }
     ExploredCluster baseline = prepare(former);
     ExploredCluster changed = prepare(present);
     boolean isJson = format == SimulationFormat.JSON;

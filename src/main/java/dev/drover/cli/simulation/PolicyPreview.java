@@ -60,20 +60,26 @@ public final class PolicyPreview {
   /**
    * Prints the differences, and returns why the rules need {@code --force}; empty if they do not.
    *
+   * @param applied the rules that the cluster has stored
    * @throws InvalidRulesException if the new rules fail to decide
    */
-  public Optional<String> run(SiteOption site, Duration timeLimit)
+  public Optional<String> run(SiteOption site, StoredRules applied, Duration timeLimit)
       throws IOException, InputException {
     RunningCluster running = RunningCluster.read(site);
     if (running.state().configuration().memberNodes().isEmpty()) {
       print("Nothing was compared, because the cluster has no configuration yet.\n");
       return Optional.empty();
     }
-    if (hasSameLines(ExploredCluster.rulesOf(running))) {
+    if (!running.rules().equals(applied.entries())) {
+      Diagnostics.warning(
+          err,
+          "the applied rules are not in use, so the comparison begins with those that take their place; services that a policy which fails closed holds back can start now");
+    } else if (hasSameLines(ExploredCluster.rulesOf(running))) {
       print("Nothing was compared, because the cluster uses these rules already.\n");
       return Optional.empty();
     }
     ExploredCluster changed = ExploredCluster.of(running, rules).withAttributesOfRules();
+    long start = System.nanoTime();
     try {
       return compare(changed.withRules(loadCurrentRules(running)), changed, timeLimit);
     } catch (CurrentRulesFailure failure) {
@@ -82,7 +88,11 @@ public final class PolicyPreview {
           err,
           "the current rules fail, so the built-in rules take their place in the comparison: "
               + failure.getMessage());
-      return compare(changed.withRules(ExploredRules.builtIn()), changed, timeLimit);
+      Duration left = timeLimit.minusNanos(System.nanoTime() - start);
+      return compare(
+          changed.withRules(ExploredRules.builtIn()),
+          changed,
+          left.isNegative() ? Duration.ZERO : left);
     }
   }
 
@@ -123,12 +133,16 @@ public final class PolicyPreview {
     Optional<String> stalledHandover = findStalledHandover(baseline, changed.toSide());
     print(report.write(comparison, describeFullComparison(current.rules())));
     if (comparison.isDangerous()) {
-      return Optional.of("these rules cause a new lasting outage, fencing or violation");
+      return Optional.of(
+          "these rules cause a new lasting outage, a violation, the loss of an instance, or other fencing");
     }
     if (!comparison.hasTriedNodeLosses()) {
       return Optional.of(
           "the comparison could not try the loss of each node"
               + (comparison.coverage().hasReachedLimit() ? " within `--time-limit`" : ""));
+    }
+    if (stalledHandover.isEmpty() && comparison.result() == Comparison.Result.WORSE) {
+      print("None of these differences needs `--force`, because the services return.\n");
     }
     return stalledHandover;
   }

@@ -91,11 +91,6 @@ public record Change(
     return Math.max(1, Math.abs(present - former));
   }
 
-  /** Whether this is a new violation, lasting outage or fencing. */
-  public boolean isDangerous() {
-    return verdict == Verdict.WORSE && level().compareTo(Harm.Level.FENCING) >= 0;
-  }
-
   /** Whether another change concerns the same subject, and the same side has the greater harm. */
   boolean resembles(Change other) {
     return kind == other.kind

@@ -38,6 +38,12 @@ public final class Comparer {
   private static final Set<Fault.Kind> FAULTS_OF_NODES =
       Set.of(Fault.Kind.DAEMON_LOSS, Fault.Kind.SPLIT, Fault.Kind.PLANNED_MOVE);
 
+  private static final List<Fault.Kind> CHANGE_OF_ATTRIBUTE = List.of(Fault.Kind.ATTRIBUTE_CHANGE);
+
+  /** An attribute of the spare node has no effect until that node is needed. */
+  private static final List<Fault.Kind> LOSS_AFTER_ATTRIBUTE =
+      List.of(Fault.Kind.ATTRIBUTE_CHANGE, Fault.Kind.POWER_LOSS);
+
   private record Compared(OutcomePair outcomes, List<Change> changes) {}
 
   private record Result(List<Trial> before, List<Trial> after, List<Compared> compared) {}
@@ -224,7 +230,9 @@ public final class Comparer {
     if (former != null && present != null) {
       SequencePair ended = new SequencePair(former.sequence(), present.sequence());
       enqueueEach(ended, former.duringStep(), present.duringStep());
-      if (ended.count() < limits.faults() && isNewState(former, present)) {
+      boolean continues =
+          ended.count() < limits.faults() || ended.after().kinds().equals(CHANGE_OF_ATTRIBUTE);
+      if (continues && isNewState(former, present)) {
         enqueueEach(ended, former.whileIdle(), present.whileIdle());
       }
     } else if (former != null) {
@@ -262,10 +270,17 @@ public final class Comparer {
 
   private void enqueueEach(SequencePair pair, List<Fault> former, List<Fault> present) {
     for (SequencePair longer : pairs.continueWithEach(pair, former, present)) {
-      if (longer.count() <= limits.faults() || isInTable(longer)) {
+      if (longer.count() <= limits.faults()
+          || isInTable(longer)
+          || isLossAfterAttribute(longer.after())) {
         search.enqueue(roundOf(longer), longer);
       }
     }
+  }
+
+  private static boolean isLossAfterAttribute(FaultSequence sequence) {
+    return sequence.kinds().equals(LOSS_AFTER_ATTRIBUTE)
+        && sequence.last().filter(loss -> loss.timing() == null).isPresent();
   }
 
   private boolean isInTable(SequencePair pair) {

@@ -50,9 +50,9 @@ public record Comparison(
     return differences.stream().filter(difference -> difference.verdict() == verdict).count();
   }
 
-  /** Whether the change brings a new violation, lasting outage or fencing. */
+  /** Whether the change brings harm that an operator must accept explicitly. */
   public boolean isDangerous() {
-    return differences.stream().anyMatch(difference -> difference.mainChange().isDangerous());
+    return differences.stream().anyMatch(Difference::isDangerous);
   }
 
   /** Returns a copy in which some differences are replaced. */
@@ -66,6 +66,9 @@ public record Comparison(
 
   /** Says what was compared and found, in a sentence without a full stop. */
   public String summary() {
+    if (coverage.sequences() == 0 && differences.isEmpty() && !coverage.isComplete()) {
+      return "INCOMPLETE: compared no fault; what was not covered may be worse";
+    }
     String sequences =
         Prose.count(coverage.sequences(), "sequence")
             + " of up to "

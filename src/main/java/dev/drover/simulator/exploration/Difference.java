@@ -24,7 +24,7 @@ public record Difference(
   static final Comparator<Difference> WORST_FIRST =
       Comparator.comparing(Difference::verdict)
           .thenComparing(difference -> difference.mainChange().level(), Comparator.reverseOrder())
-          .thenComparing(difference -> !difference.needsNoFault())
+          .thenComparing(difference -> difference.after.sequence.count())
           .thenComparing(Difference::extent, Comparator.reverseOrder());
 
   /** How a sequence runs on one side. */
@@ -113,6 +113,14 @@ public record Difference(
   /** Returns the verdict on its main change. */
   public Change.Verdict verdict() {
     return mainChange().verdict();
+  }
+
+  /**
+   * Whether it is a new violation, lasting outage or fencing, or harms a healthy service at once.
+   */
+  boolean isDangerous() {
+    Harm.Level least = needsNoFault() ? Harm.Level.DEGRADED : Harm.Level.FENCING;
+    return verdict() == Change.Verdict.WORSE && mainChange().level().compareTo(least) >= 0;
   }
 
   public boolean needsNoFault() {

@@ -8,11 +8,15 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Collects what differs after each sequence, judges it, and groups the sequences. */
 final class DifferenceCollector {
   /** The limit for the sequences with differences, all of which stay in memory. */
   static final int MAX_SEQUENCES = 20_000;
+
+  private static final Set<Fault.Kind> LOSSES_OF_NODES =
+      Set.of(Fault.Kind.POWER_LOSS, Fault.Kind.DAEMON_LOSS);
 
   private record Found(FaultSequence faults, List<Change> changes, Replay before, Replay after) {}
 
@@ -62,7 +66,7 @@ final class DifferenceCollector {
     groupByPattern().values().forEach(DifferenceCollector::excuseMovedHarm);
     Map<List<?>, List<Found>> byChanges = new LinkedHashMap<>();
     for (Found each : found) {
-      each.changes.replaceAll(DifferenceCollector::withoutPraiseForLessFencing);
+      each.changes.replaceAll(change -> judgeLessFencing(change, each.faults));
       each.changes.sort(Change.MAIN_FIRST);
       // A reason can name a time, which tells no differences apart.
       List<?> key =
@@ -123,11 +127,19 @@ final class DifferenceCollector {
     }
   }
 
-  /** The fencing may have been needed for a reason that the simulation does not know. */
-  private static Change withoutPraiseForLessFencing(Change change) {
-    return change.kind() == Change.Kind.FENCING && change.verdict() == Verdict.BETTER
-        ? change.with(Verdict.CHANGED)
-        : change;
+  /**
+   * A fencing may have been needed for a reason that the simulation does not know. A node that is
+   * lost or unclean can still run its services, which a cluster cannot tell from a loss of power.
+   */
+  private static Change judgeLessFencing(Change change, FaultSequence faults) {
+    if (change.kind() != Change.Kind.FENCING || change.verdict() != Verdict.BETTER) {
+      return change;
+    }
+    boolean leavesLostNodeOn =
+        change.after().harm().equals(Harm.NONE)
+            && faults.count() <= 1
+            && LOSSES_OF_NODES.containsAll(faults.kinds());
+    return change.with(leavesLostNodeOn ? Verdict.WORSE : Verdict.CHANGED);
   }
 
   private static Difference merge(List<Found> similar) {

@@ -101,6 +101,35 @@ class PolicyPreviewTest {
   }
 
   @Test
+  void lostNodeThatIsNoLongerFencedNeedsForce() throws IOException {
+    Path lenient = Files.createDirectories(folder.resolve("lenient"));
+    Files.writeString(
+        lenient.resolve("policy.yaml"),
+        "disable: [\"An unclean node is fenced by fencing-action\"]");
+
+    assertThat(run("policy apply " + lenient))
+        .startsWith("1")
+        .containsPattern("WORSE: b loses power.*\n  b: is not fenced");
+  }
+
+  @Test
+  void instanceThatStopsAtOnceNeedsForce() throws IOException {
+    String cloned =
+        CLUSTER.replace(
+            "constraints:",
+            "  - {clone: caches, of: {primitive: cache, agent: 'ocf:test:service'}}\nconstraints:");
+    Path file = Files.writeString(folder.resolve("cluster.yaml"), cloned);
+    assertThat(run("config apply " + file + " --wait=1min")).startsWith("0");
+    Path fewer =
+        policy(
+            "fewer",
+            "Node(name == \"a\", $a : id) Usable(node == $a) Active(resource matches \"cache.*\", node == $a)",
+            "new Ban(\"caches\", $n, \"a test\")");
+
+    assertThat(run("policy apply " + fewer)).startsWith("1").contains("WORSE: without any fault");
+  }
+
+  @Test
   void moveIsShownAndNeedsNoForce() throws IOException {
     assertThat(run("policy apply " + policy("move", "", PREFERENCE)))
         .startsWith("0")

@@ -154,7 +154,10 @@ class PolicyRevisionsTest {
     failing.add("a b");
     succeed("resource", "cleanup", "web");
     cluster.waitUntil("the rules fail", () -> run("status").contains("not in use"));
-    assertThat(run("policy", "apply", write("a").toString())).startsWith("65\n");
+    assertThat(run("policy", "apply", write("a").toString()))
+        .startsWith("65\n")
+        .contains("the applied rules are not in use")
+        .doesNotContain("uses these rules already");
 
     // The previous revision decides meanwhile, so only the built-in rules would move the service.
     assertThat(succeed("policy", "rollback", "built-in", "--dry-run"))

@@ -178,10 +178,32 @@ class ExploreAgainstTest {
   }
 
   @Test
+  void attributeOfTheSpareNodeIsTriedBeforeALoss() throws IOException {
+    Files.createDirectories(folder.resolve("full/3-score"));
+    write("full/policy.yaml", "");
+    write(
+        "full/3-score/disk.drl",
+        """
+        import dev.drover.model.fact.*;
+
+        rule "web leaves a full disk"
+        when
+          NodeAttribute($n : node, name == "disk-full", isTrue())
+        then
+          insertLogical(new Ban("web", $n, "a full disk"));
+        end
+        """);
+
+    assertThat(explore(WEB, "--rules", folder.resolve("full").toString(), "--against=built-in"))
+        .containsPattern("^1\nWORSE: .*disk-full.*; then . loses power\n  web: stays down");
+  }
+
+  @Test
   void incompleteComparisonSaysSoAndFails() throws IOException {
     assertThat(explore(WEB, "--against", "built-in", "--max-sequences=1"))
         .startsWith("1\nNot covered: ")
-        .contains("before it had tried the loss of each node", "\nINCOMPLETE: compared 1 sequence");
+        .contains("before it had tried the loss of each node", "\nINCOMPLETE: compared 1 sequence")
+        .contains("both sides have this cluster and the built-in rules");
     assertThat(explore(WEB, "--against", "built-in", "--max-sequences=3"))
         .contains("after it had tried the loss of each node");
   }
@@ -192,6 +214,11 @@ class ExploreAgainstTest {
         .startsWith("64\n")
         .contains("at most one cluster file and one set of rules");
     assertThat(explore(WEB, "--against", "missing.yaml")).startsWith("66\n");
+    assertThat(explore(WEB, "--against", "builtin")).contains("did you mean `built-in`");
+    for (String part : List.of("policy.yaml", "3-score", "3-score/batch-away.drl")) {
+      assertThat(explore(WEB, "--against", POLICY + "/" + part))
+          .contains("expected its directory `" + POLICY + "`");
+    }
     assertThat(explore(WEB, "--against=built-in", "--output-as=html")).startsWith("64\n");
     assertThat(explore(WEB, "--all")).startsWith("64\n");
   }

@@ -174,6 +174,11 @@ final class ForecastTrial {
       PolicyForecast.check(forecasts.get("daemons"), calls, shipped.file().configuration());
       return;
     }
+    if (command.startsWith("policy rollback ")) {
+      String text = forecasts.get("daemons");
+      RollbackForecast.check(text, withForecastSigner(calls, text), this::hasAgent);
+      return;
+    }
     forecasts.forEach((source, text) ->
         assertThat(callsIn(text))
             .as("%s, `%s`, forecast for the %s:%n%s", shipped, command, source, text)
