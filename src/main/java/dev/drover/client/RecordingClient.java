@@ -5,8 +5,10 @@ import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
 import dev.drover.format.Prose;
+import dev.drover.protocol.ClusterActivity;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ListRecordings;
+import dev.drover.protocol.OperatorRequest.ShowActivity;
 import dev.drover.protocol.OperatorRequest.ShowRecordedRules;
 import dev.drover.protocol.OperatorRequest.ShowRecording;
 import dev.drover.recording.RecordedRules;
@@ -30,6 +32,8 @@ import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -77,27 +81,11 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
   /** Asks all members but those that are known to be unreachable, which would take seconds. */
   public RecordingList list(Instant since, Set<String> unreachable) throws IOException {
     List<RecordingList> lists = new ArrayList<>();
-    Map<String, FutureTask<RecordingList>> answers = new LinkedHashMap<>();
-    for (String member : sessions.keySet()) {
-      if (unreachable.contains(member)) {
-        lists.add(noAnswer(member, "unreachable"));
-        continue;
-      }
-      FutureTask<RecordingList> answer = new FutureTask<>(() -> list(member, since));
-      DaemonThreads.start("history", answer);
-      answers.put(member, answer);
-    }
-    long end = System.nanoTime() + LIST_TIMEOUT.toNanos();
-    for (Map.Entry<String, FutureTask<RecordingList>> answer : answers.entrySet()) {
-      try {
-        lists.add(Await.response(answer.getValue(), Duration.ofNanos(end - System.nanoTime())));
-      } catch (IOException failed) {
-        lists.add(noAnswer(answer.getKey(), String.valueOf(failed.getMessage())));
-      } catch (TimeoutException late) {
-        answer.getValue().cancel(true);
-        lists.add(noAnswer(answer.getKey(), "no list within " + LIST_TIMEOUT.toSeconds() + " s"));
-      }
-    }
+    askAll(
+        unreachable,
+        member -> list(member, since),
+        lists::add,
+        (member, reason) -> lists.add(noAnswer(member, reason)));
     RecordingList all = RecordingList.merge(lists);
     if (all.gaps().stream().filter(gap -> gap.kind() == Gap.Kind.NO_ANSWER).count()
         == sessions.size()) {
@@ -113,22 +101,94 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
     return all;
   }
 
+  /** Returns the events of the member that knows most. */
+  @Override
+  public ClusterActivity readActivity(Set<String> unreachable) throws IOException {
+    List<ClusterActivity> answers = new ArrayList<>();
+    StringBuilder problems = new StringBuilder();
+    askAll(
+        unreachable,
+        this::readActivityOf,
+        answers::add,
+        (member, reason) -> problems.append("%n%s: %s".formatted(member, causeIn(reason))));
+    return answers.stream()
+        .max(ClusterActivity.BY_KNOWLEDGE)
+        .orElseThrow(() ->
+            new IOException(
+                "no member has sent the events for a timeline:%s%nhint: check that the daemons are running; those of release 0.7.0 have only `drover events`"
+                    .formatted(problems)));
+  }
+
+  private ClusterActivity readActivityOf(String member) throws IOException {
+    CommandResponse response = session(member).send(new ShowActivity());
+    if (!response.succeeded()) {
+      throw new IOException(response.text());
+    }
+    try {
+      return RecordingFormat.decodeBase64(response.text(), "its events", ClusterActivity.class);
+    } catch (InputException invalid) {
+      throw new IOException(invalid.getMessage(), invalid);
+    }
+  }
+
+  /** Asks one member. */
+  @FunctionalInterface
+  private interface Question<T> {
+    T ask(String member) throws IOException;
+  }
+
+  /**
+   * Asks the members at the same time, and waits for all.
+   *
+   * @param onFailure receives a member, and why it has given no answer
+   */
+  private <T> void askAll(
+      Set<String> unreachable,
+      Question<T> question,
+      Consumer<T> onAnswer,
+      BiConsumer<String, String> onFailure) {
+    Map<String, FutureTask<T>> answers = new LinkedHashMap<>();
+    for (String member : sessions.keySet()) {
+      if (unreachable.contains(member)) {
+        onFailure.accept(member, "unreachable");
+        continue;
+      }
+      FutureTask<T> answer = new FutureTask<>(() -> question.ask(member));
+      DaemonThreads.start("history", answer);
+      answers.put(member, answer);
+    }
+    long end = System.nanoTime() + LIST_TIMEOUT.toNanos();
+    for (Map.Entry<String, FutureTask<T>> answer : answers.entrySet()) {
+      try {
+        onAnswer.accept(
+            Await.response(answer.getValue(), Duration.ofNanos(end - System.nanoTime())));
+      } catch (IOException failed) {
+        onFailure.accept(answer.getKey(), String.valueOf(failed.getMessage()));
+      } catch (TimeoutException late) {
+        answer.getValue().cancel(true);
+        onFailure.accept(answer.getKey(), "no list within " + LIST_TIMEOUT.toSeconds() + " s");
+      }
+    }
+  }
+
   /** Returns the nodes of the site file, or later ones that a member has reported. */
   public NodeList nodes() {
     return Objects.requireNonNull(nodes.get());
   }
 
+  private static String causeIn(String reason) {
+    return reason
+        .lines()
+        .findFirst()
+        .orElse("")
+        .replace(CommandClientConnections.NO_MEMBER_RESPONDS, "");
+  }
+
   private static RecordingList noAnswer(String member, String reason) {
-    String cause =
-        reason
-            .lines()
-            .findFirst()
-            .orElse("")
-            .replace(CommandClientConnections.NO_MEMBER_RESPONDS, "");
     return RecordingList.ofGap(
         Gap.Kind.NO_ANSWER,
         member,
-        "%s did not answer, so its decisions are missing (%s)".formatted(member, cause));
+        "%s did not answer, so its decisions are missing (%s)".formatted(member, causeIn(reason)));
   }
 
   private RecordingList list(String member, Instant since) throws IOException {

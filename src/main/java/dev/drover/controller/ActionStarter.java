@@ -1,6 +1,7 @@
 package dev.drover.controller;
 
 import dev.drover.controller.dispatch.ActionDispatcher;
+import dev.drover.controller.dispatch.EventFacts;
 import dev.drover.controller.dispatch.EventLine;
 import dev.drover.controller.dispatch.WorkingState;
 import dev.drover.controller.gate.ClaimRecorder;
@@ -14,6 +15,7 @@ import dev.drover.model.status.NotificationRound;
 import dev.drover.model.task.Task;
 import dev.drover.protocol.FencingAssignment;
 import dev.drover.protocol.OperationAssignment;
+import dev.drover.state.EventFact;
 import dev.drover.state.OperationHistoryWriter;
 import dev.drover.state.PlannedOperation;
 import dev.drover.state.StatusDraft;
@@ -66,7 +68,8 @@ final class ActionStarter {
           current.edit(
               status -> ClusterActionEffects.record(status, transition.recorder.names(), action));
           current.addEvent(
-              new EventLine(EventLine.clusterActionFinished(action), false, transition.token));
+              new EventLine(EventLine.clusterActionFinished(action), false, transition.token)
+                  .with(EventFacts.ofClusterAction(action)));
           if (action.task() == Task.SHUT_DOWN && action.node() != null) {
             current.messageQueued();
             dispatcher.confirmShutdown(action.node());
@@ -163,7 +166,9 @@ final class ActionStarter {
             action, withDigest, handovers.withProtections(operation, call), transition.token);
     if (assignment.isPresent()) {
       String reason = transition.stopReasons.reasonFor(action);
-      current.addEvent(EventLine.operationRequested(operation, reason, transition.token));
+      current.addEvent(
+          EventLine.operationRequested(operation, reason, transition.token)
+              .with(EventFacts.ofRequest(operation, now)));
       OperationHistoryWriter.recordStart(
           status.node(operation.node(), operation.remoteNode()),
           operation.entry(),
@@ -189,7 +194,8 @@ final class ActionStarter {
 
   private void startFencing(FencingAssignment fencing, Action action) {
     current.addEvent(
-        new EventLine(EventLine.fencingRequested(fencing, action.reason()), true, fencing.token()));
+        new EventLine(EventLine.fencingRequested(fencing, action.reason()), true, fencing.token())
+            .with(EventFacts.ofFencing(EventFact.Kind.FENCING_REQUESTED, fencing)));
     current.messageQueued();
     listener.fencingAssigned(action, fencing);
     dispatcher.startFencing(fencing);

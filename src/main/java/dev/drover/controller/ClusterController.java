@@ -2,6 +2,7 @@ package dev.drover.controller;
 
 import dev.drover.controller.OperationTracker.PendingOperation;
 import dev.drover.controller.dispatch.ActionDispatcher;
+import dev.drover.controller.dispatch.EventFacts;
 import dev.drover.controller.dispatch.EventLine;
 import dev.drover.controller.dispatch.WorkingState;
 import dev.drover.controller.gate.LostChanges;
@@ -44,6 +45,7 @@ import dev.drover.protocol.LeaderToken;
 import dev.drover.protocol.NodeReport;
 import dev.drover.protocol.OperationAssignment;
 import dev.drover.protocol.OperationReport;
+import dev.drover.state.EventFact.Kind;
 import dev.drover.state.PlannedOperation;
 import dev.drover.state.StatusDraft;
 import java.time.Duration;
@@ -123,6 +125,7 @@ public final class ClusterController implements ControlledCluster {
   private final MemoryRecorder memoryRecorder;
   private final DefaultMonitorResults defaultMonitors;
   private final WaitTimer waitTimer;
+  private final WaitAnnouncer waitAnnouncer = new WaitAnnouncer();
   private final WorkerSessions sessions;
   private final ConnectionAgent connectionAgent;
   private TransitionPlanner transitionPlanner;
@@ -366,7 +369,7 @@ public final class ClusterController implements ControlledCluster {
     operationTracker.removeOperationsOf(node);
     planning.requestPlan();
     current.edit(status -> status.node(node).set(NodeFlag.PACEMAKER, PacemakerState.STOPPED));
-    changeStatus(edit, reason, now);
+    changeStatus(edit, reason.about(node, isByOperator ? Kind.OFF : Kind.FENCED), now);
   }
 
   /**
@@ -447,24 +450,25 @@ public final class ClusterController implements ControlledCluster {
         recorded == null || !report.daemonStartId().equals(recorded.get(NodeFlag.DAEMON_START_ID));
     boolean wasOnline =
         recorded != null && recorded.hadDaemonOnline() && recorded.belongsToCluster();
+    boolean isSameBoot = recorded != null && NodeStateUpdates.isSameMachineStart(recorded, report);
     if (isNewStart) {
       operationTracker.removeOperationsOf(report.node());
       if (NodeStateUpdates.hasRebootedUnexpectedly(recorded, report)) {
         memoryRecorder.recordReboot(report.node(), now);
       }
-      boolean isSameBoot =
-          recorded != null && NodeStateUpdates.isSameMachineStart(recorded, report);
       if (!isSameBoot && !dispatcher.isBootRecorded(report.node())) {
         handovers.machineRebooted(report.node(), now);
       }
     }
     if (isNewStart || !wasOnline) {
+      Kind start = isSameBoot ? Kind.DAEMON_STARTED : Kind.BOOTED;
       current.addEvent(
           EventLine.info(
               report.node()
                   + (isNewStart
                       ? ": joined the cluster (daemon started)"
-                      : ": rejoined the cluster (daemon kept running)")));
+                      : ": rejoined the cluster (daemon kept running)"))
+              .about(report.node(), isNewStart ? start : Kind.REJOINED));
       // the node may reach a fencing device that the other members cannot reach
       operationTracker.endRetryPauses();
     }
@@ -535,8 +539,8 @@ public final class ClusterController implements ControlledCluster {
     operationTracker.removeOperationsOf(node);
     current.addEvent(
         recorded.session() == SessionState.READY && recorded.activeResources().isEmpty()
-            ? EventLine.info(node + ": left (its connection is stopped)")
-            : EventLine.problem(node + ": lost (does not answer)"));
+            ? EventLine.info(node + ": left (its connection is stopped)").about(node, Kind.SHUT_DOWN)
+            : EventLine.problem(node + ": lost (does not answer)").about(node, Kind.LOST));
     current.edit(status -> status.node(node).markLost());
     planning.requestPlan();
     planAndDispatch(now);
@@ -562,6 +566,7 @@ public final class ClusterController implements ControlledCluster {
           assignment,
           assignment.operation(),
           new OperationResult(OperationResult.ERROR, 1, reason),
+          null,
           now);
       planAndDispatch(now);
     }
@@ -605,7 +610,7 @@ public final class ClusterController implements ControlledCluster {
     PendingOperation pending =
         operationReport.isMonitorChange() ? null : operationTracker.remove(assignment);
     OperationResult result = NodeStateUpdates.effectiveResult(updated, operationReport);
-    finishOperation(pending, assignment, operation, result, now);
+    finishOperation(pending, assignment, operation, result, operationReport.times(), now);
     foreignStarts.operationEnded(updated, operation, result, isForeignStart, now);
     if (Boolean.TRUE.equals(assignment.wasDecidedAlone()) && operation.isExpectedResult(result)) {
       recordActionWithoutLeader(operation);
@@ -654,7 +659,8 @@ public final class ClusterController implements ControlledCluster {
     }
     current.addEvent(
         new EventLine(
-            EventLine.fencingFinished(fencing, succeeded, reason), !succeeded, fencing.token()));
+            EventLine.fencingFinished(fencing, succeeded, reason), !succeeded, fencing.token())
+            .with(EventFacts.ofFencing(succeeded ? Kind.FENCED : Kind.FENCING_FAILED, fencing)));
     if (succeeded && !fencing.action().equals("on")) {
       Action requested = pending.originalAction;
       recordFencing(
@@ -703,16 +709,20 @@ public final class ClusterController implements ControlledCluster {
    *
    * @param pending null if this controller does not wait for the result
    * @param operation the operation as it is to be recorded
+   * @param times null unless the node has reported them
    */
   private void finishOperation(
       @Nullable PendingOperation pending,
       OperationAssignment assignment,
       PlannedOperation operation,
       OperationResult reported,
+      OperationReport.@Nullable Times times,
       Instant now) {
     OperationResult result = defaultMonitors.judge(operation, reported);
     listener.operationFinished(assignment, result);
-    current.addEvent(EventLine.operationFinished(operation, result, assignment.token()));
+    current.addEvent(
+        EventLine.operationFinished(operation, result, assignment.token())
+            .with(EventFacts.ofResult(operation, result, times)));
     current.edit(status -> {
       // A superseded operation has no result of its own; the one that supersedes it has one.
       if (result.status() != OperationResult.CANCELLED) {
@@ -801,6 +811,7 @@ public final class ClusterController implements ControlledCluster {
       runTransitions(now);
       if (activeTransition == null) {
         memoryRecorder.explainRestarts();
+        waitAnnouncer.announce(current::addEvent);
       }
     } catch (DecisionFailedException reported) {
       // The last plan may be outdated: the node that it fences, for example, may have returned.
@@ -923,7 +934,7 @@ public final class ClusterController implements ControlledCluster {
       if (result != null) {
         PendingOperation pending = operationTracker.remove(assignment);
         boolean isOutdated = planning.needsPlan() || pending == null || pending.action == null;
-        finishOperation(pending, assignment, ConnectionAgent.toRecord(assignment), result, now);
+        finishOperation(pending, assignment, ConnectionAgent.toRecord(assignment), result, null, now);
         connectionAgent.operationEnded(assignment.operation(), result, isOutdated, now);
         if (isOutdated && assignment.operation().entry().task() == Task.STOP) {
           planning.requestPlan();
@@ -995,6 +1006,7 @@ public final class ClusterController implements ControlledCluster {
     current.set(MissedStarts.removeSettled(state(), transition));
     memoryRecorder.recordDestinations(decision);
     handovers.decisionMade(decision.decision(), now);
+    waitAnnouncer.decisionMade(decision.decision(), now);
     activeTransition = transition;
     latestTransition = transition;
     planning.planMade();

@@ -17,6 +17,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.protocol.OperationAssignment;
+import dev.drover.state.EventFact.Kind;
 import dev.drover.state.NodeDraft;
 import dev.drover.state.OperationHistoryWriter;
 import dev.drover.state.PlannedOperation;
@@ -127,7 +128,7 @@ final class WorkerSessions {
     boolean wasInUse = isInUse(guest);
     hasFencedGuest = true;
     operationTracker.removeOperationsOf(guest);
-    current.addEvent(EventLine.info(guest + ": down (its machine has stopped)"));
+    current.addEvent(EventLine.info(guest + ": down (its machine has stopped)").about(guest, Kind.OFF));
     current.edit(status -> {
       NodeDraft draft = status.node(guest);
       FencingEffects.markDown(draft);
@@ -311,7 +312,7 @@ final class WorkerSessions {
       current.edit(status -> status.node(name).markShutDown(node.activeResources()));
       setSession(
           name, recorded, recorded == SessionState.SHUT_DOWN ? recorded : SessionState.ABSENT);
-      current.addEvent(EventLine.info(name + ": shutdown allowed (its connection is stopped)"));
+      current.addEvent(EventLine.info(name + ": shutdown allowed (its connection is stopped)").about(name, Kind.SHUT_DOWN));
       current.messageQueued();
       dispatcher.confirmShutdown(name);
     }

@@ -191,6 +191,7 @@ public final class ClusterMember
         .execute(() -> {
           parts.nodeListExchange.readLog();
           parts.fencingMessages.leaderChanged(null);
+          parts.membership.contacts().leaderChanged(true);
           parts.leadershipManager.leadershipGained(term);
           repeatToolRequests(node -> true);
         });
@@ -205,6 +206,7 @@ public final class ClusterMember
         .loop()
         .execute(() -> {
           parts.fencingMessages.leaderChanged(leader);
+          parts.membership.contacts().leaderChanged(leader != null);
           parts.leadershipManager.leaderChanged(leader);
           repeatToolRequests(node -> !node.equals(leader));
         });
@@ -599,6 +601,9 @@ public final class ClusterMember
       runtime.fencingService.nodeSilent(peer.name(), parts.failureDetector.heartbeatTimeout());
     }
     parts.membership.reachableNodes().heartbeatsChanged(peer, isUp);
+    if (!peer.role().isOperator()) {
+      parts.membership.contacts().heartbeatsChanged(peer.name(), isUp);
+    }
     parts.faultyNodes.heartbeatsChanged(peer, isUp);
   }
 

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Explains why an action happens: which change it is part of, and what has caused that. */
 final class ActionExplainer {
@@ -94,7 +95,8 @@ final class ActionExplainer {
     return findWaitingResource(primitive, node)
         .or(() -> departure.flatMap(left -> explainArrival(primitive, left, node)))
         .or(() ->
-            findLastFailure(primitive, node).map(failure -> ChangeKind.RESTARTS.of(node, failure)))
+            findLastFailure(primitive, node, departure.orElse(null))
+                .map(failure -> ChangeKind.RESTARTS.of(node, failure)))
         .orElseGet(() ->
             root.kind() == ResourceKind.CLONE
                 ? Topic.LACKS_INSTANCE.of(root.id())
@@ -116,6 +118,9 @@ final class ActionExplainer {
     if (hasJustReturned(primitive, source, node)) {
       return Optional.of(ChangeKind.RESUMES.of(node, Topic.HAS_RETURNED.of(node)));
     }
+    if (source.equals(node) && left.move().cause() == MoveCause.STANDBY) {
+      return Optional.of(ChangeKind.RESUMES.of(node, Topic.LEFT_STANDBY.of(node)));
+    }
     return source.equals(node)
         ? Optional.empty()
         : Optional.of(ChangeKind.MOVES_FROM.of(source, explainMove(primitive, source, node)));
@@ -135,9 +140,15 @@ final class ActionExplainer {
     return joined > stopped && joined > context.trace.now().minus(JUST_NOW).toEpochMilli();
   }
 
-  /** Returns the failure since which a primitive has not started on a node. */
-  private Optional<Reason> findLastFailure(ResourceAssessment primitive, String node) {
+  /**
+   * Returns the failure since which a primitive has not started on a node. A stop replaces the
+   * record of a start, so only the cause of the departure shows that a failed monitor was repaired.
+   */
+  private Optional<Reason> findLastFailure(
+      ResourceAssessment primitive, String node, @Nullable Moved departure) {
+    boolean hasLeftHealthy = departure != null && departure.move().cause() != MoveCause.FAILURE;
     return findLastOperation(primitive, node, FactExplainer::isFailure)
+        .filter(failed -> failed.intervalMs() == 0 || !hasLeftHealthy)
         .filter(failed ->
             findLastOperation(
                     primitive,

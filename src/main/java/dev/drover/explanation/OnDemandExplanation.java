@@ -19,6 +19,7 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation;
+import dev.drover.model.plan.TimedWaits;
 import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.DecisionTracer;
 import dev.drover.scheduler.DecisionTracer.DecisionTrace;
@@ -259,6 +260,11 @@ public final class OnDemandExplanation implements DecisionExplanation {
   @Override
   public Stream<String> scoresInFavourOf(Action action) {
     return new ActionExplainer(context()).findScoresInFavour(action);
+  }
+
+  @Override
+  public Optional<String> findWaitRule(TimedWaits.Wait wait) {
+    return WaitRuleFinder.find(context(), wait);
   }
 
   @Override

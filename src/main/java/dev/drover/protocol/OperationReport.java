@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param wasStopped true if a probe, first monitor or demotion found the service stopped, and a
  *     stop on this node had ended it, of which the leader may not know, or if such a stop was
  *     interrupted; otherwise null
+ * @param times when it happened on the node; null from release 0.7.0
  */
 public record OperationReport(
     long serial,
@@ -30,7 +31,15 @@ public record OperationReport(
     OperationResult result,
     @StoredName("unreloadable") @Nullable NonReloadableParameters nonReloadable,
     @Nullable StartRecord startRecord,
-    @Nullable Boolean wasStopped) {
+    @Nullable Boolean wasStopped,
+    @Nullable Times times) {
+  /**
+   * When an operation ran, in milliseconds since 1970 by the clock of its node.
+   *
+   * @param from for a monitor, when the service was last known to be as before; null if unknown
+   */
+  public record Times(@Nullable Long from, long to) {}
+
   /** The serial number of a result that was determined without the node. */
   public static final long NO_SERIAL = 0;
 
@@ -48,6 +57,30 @@ public record OperationReport(
       OperationAssignment assignment,
       OperationResult result) {
     this(serial, isMonitorChange, assignment, result, null, null, null);
+  }
+
+  /** Creates a report without times. */
+  public OperationReport(
+      long serial,
+      boolean isMonitorChange,
+      OperationAssignment assignment,
+      OperationResult result,
+      @Nullable NonReloadableParameters nonReloadable,
+      @Nullable StartRecord startRecord,
+      @Nullable Boolean wasStopped) {
+    this(serial, isMonitorChange, assignment, result, nonReloadable, startRecord, wasStopped, null);
+  }
+
+  public OperationReport withTimes(Times newTimes) {
+    return new OperationReport(
+        serial,
+        isMonitorChange,
+        assignment,
+        result,
+        nonReloadable,
+        startRecord,
+        wasStopped,
+        newTimes);
   }
 
   /**

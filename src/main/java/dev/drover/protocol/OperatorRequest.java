@@ -1028,6 +1028,12 @@ public sealed interface OperatorRequest {
     }
   }
 
+  /** Fetches the {@link ClusterActivity} that the receiving member knows. */
+  @Verb(ShowActivity.VERB)
+  record ShowActivity() implements OperatorRequest {
+    public static final String VERB = "activity-show";
+  }
+
   /** Fetches a recording of the receiving member. */
   record ShowRecording(String member, long number, boolean isMasked) implements OperatorRequest {
     public static final String VERB = "recording-show";

@@ -2,6 +2,7 @@ package dev.drover.recording;
 
 import dev.drover.format.InputException;
 import dev.drover.format.Prose;
+import dev.drover.protocol.ClusterActivity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -97,6 +99,11 @@ public final class RecordingFolder implements RecordingSource {
         found.values().stream().filter(summary -> !summary.time().isBefore(since)).toList(),
         gaps,
         null);
+  }
+
+  @Override
+  public ClusterActivity readActivity(Set<String> unreachable) throws IOException, InputException {
+    return ActivityFile.read(folder);
   }
 
   @Override

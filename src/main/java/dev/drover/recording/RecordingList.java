@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +55,14 @@ public record RecordingList(
   /** Creates a list without recordings. */
   public static RecordingList ofGap(Gap.Kind kind, String node, String text) {
     return new RecordingList(List.of(), List.of(new Gap(kind, node, text)), null);
+  }
+
+  /** Returns the members that have not answered. */
+  public Set<String> silentMembers() {
+    return gaps.stream()
+        .filter(gap -> gap.kind == Gap.Kind.NO_ANSWER)
+        .flatMap(gap -> Stream.ofNullable(gap.node))
+        .collect(Collectors.toSet());
   }
 
   /** Adds a gap for each member whose numbers have holes that no damaged file explains. */

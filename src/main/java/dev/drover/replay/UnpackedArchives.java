@@ -5,6 +5,7 @@ import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
 import dev.drover.format.InputFile;
 import dev.drover.format.Prose;
+import dev.drover.recording.ActivityFile;
 import dev.drover.recording.RecordingFolder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -34,7 +35,7 @@ public final class UnpackedArchives implements AutoCloseable {
   private final Map<Path, Path> archives = new LinkedHashMap<>();
 
   /**
-   * Replaces each tar archive by a directory with the CIBs, cluster files and recordings in it.
+   * Replaces each tar archive by a directory with the CIBs, cluster files, recordings and events.
    *
    * @throws InputException if an archive is damaged or too large
    */
@@ -65,13 +66,17 @@ public final class UnpackedArchives implements AutoCloseable {
               archive.toString(), new Prose("a larger archive"), "at most 10000 files and 512 MB");
         }
         byte[] bytes = tar.readNBytes((int) entry.getSize());
-        if (target.endsWith(CLUSTER_FILE)
+        boolean hasEvents =
+            target.endsWith(ActivityFile.NAME) || target.endsWith(ActivityFile.EVENTS_TEXT);
+        boolean isCluster =
+            target.endsWith(CLUSTER_FILE)
             || RecordingFolder.isRecording(target)
             || RecordingFolder.isRules(target)
-            || InputFile.isCib(new ByteArrayInputStream(bytes))) {
+            || InputFile.isCib(new ByteArrayInputStream(bytes));
+        if (isCluster || hasEvents) {
           Files.createDirectories(Objects.requireNonNull(target.getParent()));
           Files.write(target, bytes);
-          hasCluster = true;
+          hasCluster |= isCluster;
         }
       }
     } catch (CompressedInput.DamagedArchiveException damaged) {

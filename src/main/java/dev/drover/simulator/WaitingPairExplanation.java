@@ -10,6 +10,7 @@ import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation;
+import dev.drover.model.plan.TimedWaits;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +97,11 @@ public final class WaitingPairExplanation implements DecisionExplanation {
   @Override
   public Optional<String> explainAction(Action action) {
     return byRules.explainAction(action);
+  }
+
+  @Override
+  public Optional<String> findWaitRule(TimedWaits.Wait wait) {
+    return byRules.findWaitRule(wait);
   }
 
   @Override

@@ -286,13 +286,21 @@ public final class ClusterStateMachine {
     }
   }
 
-  private static Stream<ClusterEvent> events(long index, LogEntry.StatusChange change) {
+  private Stream<ClusterEvent> events(long index, LogEntry.StatusChange change) {
     List<Integer> problems = change.problems();
+    List<EventFact> facts = change.facts();
     List<ClusterEvent> events = new ArrayList<>();
     for (String text : change.events()) {
       Boolean isProblem = problems == null ? null : problems.contains(events.size());
       String author = change.authors() == null ? null : change.authors().get(text);
-      events.add(new ClusterEvent(index, change.time(), text, isProblem, null, null, author));
+      EventFact fact = facts == null ? null : facts.get(events.size());
+      Checkpoint checkpoint =
+          fact != null && events.isEmpty() && Checkpoint.isDueAfter(snapshot.events())
+              ? Checkpoint.of(snapshot.status())
+              : null;
+      events.add(
+          new ClusterEvent(
+              index, change.time(), text, isProblem, null, null, author, fact, checkpoint));
     }
     return events.stream();
   }

@@ -259,6 +259,8 @@ public record ClusterStateSnapshot(
    * @param change what a command has changed; null for other events
    * @param repetition the events that this one stands for; null among the latest events
    * @param author who has sent the command; null for other events, and those of older releases
+   * @param fact null for a change, and if release 0.7.0 has written or stored the event
+   * @param checkpoint the state before the event; null for most events
    */
   public record ClusterEvent(
       long index,
@@ -267,10 +269,30 @@ public record ClusterStateSnapshot(
       @Nullable Boolean problem,
       @Nullable Change change,
       @Nullable Repetition repetition,
-      @Nullable String author) {
+      @Nullable String author,
+      @Nullable EventFact fact,
+      @Nullable Checkpoint checkpoint) {
 
+    /** Creates an event without what a timeline needs. */
+    public ClusterEvent(
+        long index,
+        long time,
+        String text,
+        @Nullable Boolean problem,
+        @Nullable Change change,
+        @Nullable Repetition repetition,
+        @Nullable String author) {
+      this(index, time, text, problem, change, repetition, author, null, null);
+    }
+
+    /** Returns the event as one that stands for its repetitions, which no timeline can use. */
     ClusterEvent with(Repetition folded) {
       return new ClusterEvent(index, time, text, problem, change, folded, author);
+    }
+
+    /** Returns whether it may have changed nodes or services in a way that only its text tells. */
+    public boolean lacksFact() {
+      return fact == null && change == null;
     }
 
     /** Counts the events with the same {@link EventRetention#patternOf pattern} since a time. */

@@ -100,6 +100,7 @@ public sealed interface LogEntry {
    *     of an older release
    * @param authors the operators of commands, by the text of their events; null if there is none
    * @param knowsFileDefaults null if the leader was of release 0.7.0
+   * @param facts one for each event; null if the leader was of release 0.7.0
    */
   record StatusChange(
       StatusPatch patch,
@@ -108,10 +109,11 @@ public sealed interface LogEntry {
       @StoredName("at") long time,
       @Nullable List<Integer> problems,
       @Nullable Map<String, String> authors,
-      @Nullable Boolean knowsFileDefaults)
+      @Nullable Boolean knowsFileDefaults,
+      @Nullable List<EventFact> facts)
       implements LogEntry {
 
-    /** Creates a change of this release. */
+    /** Creates a change whose events have no facts. */
     public StatusChange(
         StatusPatch patch,
         List<String> events,
@@ -119,7 +121,13 @@ public sealed interface LogEntry {
         long time,
         @Nullable List<Integer> problems,
         @Nullable Map<String, String> authors) {
-      this(patch, events, fencingRecords, time, problems, authors, true);
+      this(patch, events, fencingRecords, time, problems, authors, true, null);
+    }
+
+    /** Returns the same change with a fact for each event. */
+    public StatusChange withFacts(@Nullable List<EventFact> newFacts) {
+      return new StatusChange(
+          patch, events, fencingRecords, time, problems, authors, knowsFileDefaults, newFacts);
     }
 
     /** Creates a change without fencing records and problems. */
@@ -136,7 +144,8 @@ public sealed interface LogEntry {
       if (!patches.isEmpty()) {
         return List.of(
             new StatusChange(patches.get(0), List.of(), time),
-            new StatusChange(patches.get(1), events, fencingRecords, time, problems, authors));
+            new StatusChange(patches.get(1), events, fencingRecords, time, problems, authors)
+                .withFacts(facts));
       }
       if (events.size() < 2) {
         return List.of();
@@ -144,14 +153,20 @@ public sealed interface LogEntry {
       int middle = events.size() / 2;
       return List.of(
           new StatusChange(
-              patch, events.subList(0, middle), List.of(), time, problemsIn(0, middle), authors),
+              patch, events.subList(0, middle), List.of(), time, problemsIn(0, middle), authors)
+              .withFacts(factsIn(0, middle)),
           new StatusChange(
               patch.withoutNodes(),
               events.subList(middle, events.size()),
               fencingRecords,
               time,
               problemsIn(middle, events.size()),
-              authors));
+              authors)
+              .withFacts(factsIn(middle, events.size())));
+    }
+
+    private @Nullable List<EventFact> factsIn(int from, int to) {
+      return facts == null ? null : facts.subList(from, to);
     }
 
     /** Returns the positions of problems in a part of the events. */

@@ -32,6 +32,7 @@ import dev.drover.protocol.OperatorRequest.PreviewRules;
 import dev.drover.protocol.OperatorRequest.RunChecks;
 import dev.drover.protocol.OperatorRequest.SetAttribute;
 import dev.drover.protocol.OperatorRequest.SetTicket;
+import dev.drover.protocol.OperatorRequest.ShowActivity;
 import dev.drover.protocol.OperatorRequest.ShowAgentMetadata;
 import dev.drover.protocol.OperatorRequest.ShowAttributes;
 import dev.drover.protocol.OperatorRequest.ShowConfiguration;
@@ -138,6 +139,7 @@ class OperatorRequestTest {
           entry(
               "recording-list {member=a, since=5}",
               new ListRecordings("a", Instant.ofEpochMilli(5))),
+          entry("activity-show {}", new ShowActivity()),
           entry("recording-show {member=a, number=2}", new ShowRecording("a", 2, false)),
           entry("recording-show-masked {member=a, number=2}", new ShowRecording("a", 2, true)),
           entry("recording-rules {member=a, version=6c}", new ShowRecordedRules("a", "6c")),

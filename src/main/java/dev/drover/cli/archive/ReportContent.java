@@ -19,6 +19,7 @@ import dev.drover.protocol.OperatorRequest.ShowEvents;
 import dev.drover.protocol.OperatorRequest.ShowState;
 import dev.drover.protocol.OperatorRequest.ShowStatus;
 import dev.drover.protocol.TypedResults;
+import dev.drover.recording.ActivityFile;
 import dev.drover.recording.RecordingFormat;
 import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.state.ConfigurationOverride;
@@ -91,12 +92,12 @@ final class ReportContent {
           texts,
           "status.json",
           () -> JsonMasking.mask(send(session, ShowStatus.full(true)), secrets));
-      add(texts, "events.txt", () -> secrets.maskText(events(session)));
+      add(texts, ActivityFile.EVENTS_TEXT, () -> secrets.maskText(events(session)));
     }
     add(
         texts,
         "history.txt",
-        () -> secrets.maskText(ReportedRecordings.addTo(texts, access, operatorSite, start)));
+        () -> secrets.maskText(ReportedRecordings.addTo(texts, access, operatorSite, start, secrets)));
     add(texts, "site.yaml", () -> SiteFileWriter.write(SiteFileReader.read(siteFile)));
     add(texts, "journal.txt", () -> secrets.maskText(journal.apply(start)));
 

@@ -4,6 +4,9 @@ import dev.drover.cli.common.HistoryReport;
 import dev.drover.client.ClusterAccess;
 import dev.drover.client.RecordingClient;
 import dev.drover.format.InputException;
+import dev.drover.model.config.Secrets;
+import dev.drover.protocol.ClusterActivity;
+import dev.drover.recording.ActivityFile;
 import dev.drover.recording.Recording;
 import dev.drover.recording.RecordingFolder;
 import dev.drover.recording.RecordingFormat;
@@ -30,18 +33,25 @@ final class ReportedRecordings {
   private ReportedRecordings() {}
 
   /**
-   * Adds the recordings since a time, and their rules, to the texts of a report.
+   * Adds the recordings since a time, their rules and the events of a timeline to a report.
    *
+   * @param secrets those that the members may not have masked in events
    * @return the history for people, which also says what is missing
    */
   static String addTo(
-      Map<String, String> texts, ClusterAccess access, SiteConfiguration site, Instant since)
+      Map<String, String> texts, ClusterAccess access, SiteConfiguration site, Instant since, Secrets secrets)
       throws IOException {
     try (RecordingClient client = new RecordingClient(access, site, true)) {
       RecordingList list = client.list(since);
       StringBuilder history = new StringBuilder();
       List<RecordingSummary> summaries = new ArrayList<>(list.recordings());
       list.gaps().forEach(gap -> history.append("warning: ").append(gap.text()).append('\n'));
+      try {
+        ClusterActivity activity = client.readActivity(list.silentMembers());
+        add(texts, ActivityFile.NAME, activity.since(since.toEpochMilli()).mapTexts(secrets::maskText));
+      } catch (IOException missing) {
+        history.append("warning: ").append(missing.getMessage()).append('\n');
+      }
       Instant end = Instant.now().plus(MAX_TIME);
       long characters = 0;
       int remaining = list.recordings().size();

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Shortens a list of decisions, for {@code drover history} and the console. */
+/** Shortens a list of decisions, for {@code drover history}. */
 public final class DecisionFolding {
   private static final int MIN_RECURRENCES = 3;
   private static final Duration MAX_REPETITION_GAP = Duration.ofSeconds(2);

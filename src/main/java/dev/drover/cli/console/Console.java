@@ -64,6 +64,7 @@ public final class Console implements AutoCloseable {
           "console.js",
           "details.js",
           "events.js",
+          "history.css",
           "history.js",
           "icon.svg",
           "inspector.js",
@@ -122,7 +123,7 @@ public final class Console implements AutoCloseable {
     switchovers = new ConsoleSwitchovers(client, connection);
     commands = new OperationCommands(client, siteArguments, connection, simulation, switchovers);
     previews = new OperationPreviews(commands);
-    history = new DecisionHistory(client.site(), watcher);
+    history = new DecisionHistory(client.site(), siteArguments, watcher);
     Router router = new Router(routes(), token, role);
     try {
       server =

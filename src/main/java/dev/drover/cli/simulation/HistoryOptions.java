@@ -6,6 +6,7 @@ import dev.drover.format.InputException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,5 +40,19 @@ final class HistoryOptions {
 
   OpenHistory open() throws IOException, InputException {
     return OpenHistory.open(path, site, false, spec);
+  }
+
+  /** Opens the recordings for something that is shared, and so must not contain secrets. */
+  OpenHistory openMasked() throws IOException, InputException {
+    return OpenHistory.open(path, site, true, spec);
+  }
+
+  /** Returns the arguments with which {@code drover why} finds the same recordings. */
+  List<String> whyArguments() {
+    if (path != null) {
+      return List.of(path.toString());
+    }
+    boolean namesSite = spec.commandLine().getParseResult().hasMatchedOption("--site");
+    return namesSite ? List.of("--site", site.file().toString()) : List.of();
   }
 }

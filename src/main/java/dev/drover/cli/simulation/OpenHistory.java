@@ -9,6 +9,8 @@ import dev.drover.client.RecordingClient;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
 import dev.drover.format.Prose;
+import dev.drover.protocol.ClusterActivity;
+import dev.drover.recording.ActivityFile;
 import dev.drover.recording.RecordingFolder;
 import dev.drover.recording.RecordingList;
 import dev.drover.recording.RecordingList.Gap;
@@ -75,7 +77,8 @@ final class OpenHistory implements AutoCloseable {
     // A report has one directory of its own.
     try (Stream<Path> files = Files.walk(root.toRealPath(), 3)) {
       return files
-          .filter(file -> Files.isDirectory(root) && RecordingFolder.isRecording(file))
+          .filter(file -> Files.isDirectory(root))
+          .filter(file -> RecordingFolder.isRecording(file) || file.endsWith(ActivityFile.NAME))
           .findFirst()
           .map(file -> file.resolveSibling(""))
           .orElseThrow(() ->
@@ -97,6 +100,19 @@ final class OpenHistory implements AutoCloseable {
             .map(gap -> new Gap(gap.kind(), gap.node(), withArchiveNames(gap.text())))
             .toList(),
         list.nodesChangedAt());
+  }
+
+  /**
+   * Reads the events for a timeline.
+   *
+   * @param list shows which members do not answer
+   */
+  ClusterActivity readActivity(RecordingList list) throws IOException, InputException {
+    try {
+      return source.readActivity(list.silentMembers());
+    } catch (InputException invalid) {
+      throw archives.withArchiveNames(invalid);
+    }
   }
 
   /** Lists the recordings, with further gaps for those that no longer exist. */

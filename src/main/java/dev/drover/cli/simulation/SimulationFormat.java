@@ -1,6 +1,6 @@
 package dev.drover.cli.simulation;
 
-/** The format in which {@code drover simulate} writes its result. */
+/** The format in which {@code drover simulate} or {@code drover history} writes its result. */
 enum SimulationFormat {
   TEXT,
   JSON,

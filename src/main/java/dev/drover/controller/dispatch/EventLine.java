@@ -11,6 +11,7 @@ import dev.drover.model.status.Refusal;
 import dev.drover.model.task.Task;
 import dev.drover.protocol.FencingAssignment;
 import dev.drover.protocol.LeaderToken;
+import dev.drover.state.EventFact;
 import dev.drover.state.OperationHistoryWriter;
 import dev.drover.state.PlannedOperation;
 import java.util.Locale;
@@ -26,16 +27,29 @@ import org.jspecify.annotations.Nullable;
  * @param decision the decision that the event belongs to; null if it belongs to none
  * @param requested the operation whose assignment this line reports; null for other events
  * @param author the operator whose command this line reports; null for other events
+ * @param fact what the event means for a timeline
  */
 public record EventLine(
     String text,
     boolean isProblem,
     @Nullable LeaderToken decision,
     @Nullable PlannedOperation requested,
-    @Nullable String author) {
+    @Nullable String author,
+    EventFact fact) {
   /** Creates the line of an event other than the assignment of an operation. */
   public EventLine(String text, boolean isProblem, @Nullable LeaderToken decision) {
-    this(text, isProblem, decision, null, null);
+    this(text, isProblem, decision, null, null, EventFact.NONE);
+  }
+
+  /** Returns the same line with its meaning for a timeline. */
+  public EventLine with(EventFact newFact) {
+    String mark = decision == null ? null : decision.logText();
+    return new EventLine(text, isProblem, decision, requested, author, newFact.withDecision(mark));
+  }
+
+  /** Returns the same line as that of an event which changes a node. */
+  public EventLine about(String node, EventFact.Kind kind) {
+    return with(EventFact.ofNode(kind, node));
   }
 
   /** Creates the line of an event that belongs to no decision. */
@@ -45,7 +59,7 @@ public record EventLine(
 
   /** Creates the line of an operator's command. */
   public static EventLine command(String author, String text) {
-    return new EventLine(text, false, null, null, author);
+    return new EventLine(text, false, null, null, author, EventFact.NONE);
   }
 
   /** Creates the line of a problem that belongs to no decision. */
@@ -62,7 +76,7 @@ public record EventLine(
   public static EventLine operationRequested(
       PlannedOperation operation, @Nullable String reason, LeaderToken decision) {
     return new EventLine(
-        subject(operation) + " requested" + details(reason), false, decision, operation, null);
+        subject(operation) + " requested" + details(reason), false, decision, operation, null, EventFact.NONE);
   }
 
   /** Describes an operation that the safety gate keeps from starting on a node. */

@@ -25,6 +25,7 @@ import dev.drover.model.status.SignerConflict;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.protocol.OperationAssignment;
+import dev.drover.state.EventFact;
 import dev.drover.state.PlannedOperation;
 import java.time.Instant;
 import java.util.HashSet;
@@ -363,7 +364,9 @@ public final class HandoverEnforcer {
     List<EventLine> lines =
         waits.stream()
             .filter(wait -> wait.endedAt() != null)
-            .map(EventLine::handoverAwaited)
+            .map(wait ->
+                EventLine.handoverAwaited(wait)
+                    .with(EventFact.ofService(EventFact.Kind.WAIT, wait.node(), wait.resource())))
             .toList();
     lines.stream().filter(line -> !announced.contains(line)).forEach(current::addEvent);
     announced = Set.copyOf(lines);

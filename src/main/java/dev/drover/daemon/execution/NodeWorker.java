@@ -23,6 +23,7 @@ import dev.drover.protocol.NodeReport;
 import dev.drover.protocol.OperationAssignment;
 import dev.drover.protocol.OperationReport;
 import dev.drover.transport.peer.PeerRole;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -47,6 +48,7 @@ public final class NodeWorker implements AutoCloseable {
   private final OperationLog operationLog;
   private final CompletableFuture<Void> shutdownConfirmed = new CompletableFuture<>();
   private final RandomGenerator random;
+  private final InstantSource clock;
   private final ScheduledExecutorService monitorTimer;
   private final SystemTimer processTimer;
   private final ProcessWatch processWatch;
@@ -97,6 +99,7 @@ public final class NodeWorker implements AutoCloseable {
     this.loop = context.loop();
     this.messageSender = messageSender;
     this.random = machine.random();
+    this.clock = context.clock();
     this.monitorTimer = machine.newThread("monitors");
     this.processTimer = machine.newTimer("processes");
 
@@ -144,7 +147,8 @@ public final class NodeWorker implements AutoCloseable {
         timeoutAdvisor,
         loop,
         this::sendResult,
-        operationLog);
+        operationLog,
+        clock);
   }
 
   private void sendResult(OperationReport operationReport) {

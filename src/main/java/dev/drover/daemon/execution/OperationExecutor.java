@@ -22,6 +22,7 @@ import dev.drover.protocol.OperationReport;
 import dev.drover.state.OperationHistoryWriter;
 import dev.drover.state.PlannedOperation;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -84,6 +85,7 @@ public final class OperationExecutor {
   private final OperationLog operationLog;
   private final ProcessExitTrigger processExits;
   private final ForeignStartDetector foreignStarts;
+  private final OperationTimes times;
   private final LocalRoles roles = new LocalRoles();
   private final Map<String, ResourceOperationQueue> queues = new LinkedHashMap<>();
   private final Map<Long, OperationReport> unconfirmedResults = new LinkedHashMap<>();
@@ -117,7 +119,9 @@ public final class OperationExecutor {
       TimeoutAdvisor advisor,
       Executor eventLoop,
       Consumer<OperationReport> resultListener,
-      OperationLog operationLog) {
+      OperationLog operationLog,
+      InstantSource clock) {
+    this.times = new OperationTimes(clock);
     this.node = node;
     this.daemonStartId = daemonStartId;
     this.startRecords = records;
@@ -137,7 +141,12 @@ public final class OperationExecutor {
             eventLoop,
             this::addMonitorResult,
             processExits::resultReceived,
-            operationLog);
+            this::monitorEnded);
+  }
+
+  private void monitorEnded(OperationAssignment assignment, AgentResult result) {
+    times.monitorEnded(result.duration());
+    operationLog.operationEnded(assignment, result);
   }
 
   /**
@@ -332,6 +341,7 @@ public final class OperationExecutor {
   private void enqueue(OperationAssignment assignment) {
     prepareMonitors(assignment);
     foreignStarts.operationAssigned(assignment);
+    times.operationQueued(assignment.operation().entry().resource());
     queues
         .computeIfAbsent(
             assignment.operation().entry().resource(),
@@ -383,6 +393,7 @@ public final class OperationExecutor {
               agentResult.startRecord(),
               wasStopped ? true : null));
     }
+    times.operationReported(resource, queues.containsKey(resource));
     if (changesState(assignment) && !isStillChanging) {
       monitors.resume(
           resource,
@@ -419,6 +430,7 @@ public final class OperationExecutor {
   }
 
   private void runMonitorsNow(String resource) {
+    times.processExited(resource);
     monitors.runNow(resource);
   }
 
@@ -486,7 +498,8 @@ public final class OperationExecutor {
     keepAndSend(operationReport);
   }
 
-  private void keepAndSend(OperationReport operationReport) {
+  private void keepAndSend(OperationReport withoutTimes) {
+    OperationReport operationReport = times.addTo(withoutTimes);
     unconfirmedResults.put(operationReport.serial(), operationReport);
     if (unconfirmedResults.size() > MAX_RESULTS) {
       unconfirmedResults.remove(unconfirmedResults.keySet().iterator().next());

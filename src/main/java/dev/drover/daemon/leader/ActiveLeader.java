@@ -15,6 +15,7 @@ import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.PauseDetector;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.membership.NetworkCheck;
+import dev.drover.daemon.membership.NodeContacts;
 import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.watchdog.LeaseClock;
@@ -90,6 +91,7 @@ public final class ActiveLeader
       Supplier<Set<String>> reachableNodes,
       Supplier<Set<String>> fencingMembers,
       NodeLossConfirmation lossConfirmation,
+      NodeContacts contacts,
       NetworkCheck networkCheck,
       BooleanSupplier mayBlameOthers,
       Duration heartbeatTimeout,
@@ -799,8 +801,15 @@ public final class ActiveLeader
     watchdogFencing.statusAppended(state.status());
     LeaderToken token = clusterController.token();
     stateReplicator.sendAfterCommit(() -> sentToken = token);
-    stateReplicator.append(state, eventLines);
+    stateReplicator.append(state, eventLines.stream().map(this::withLastContact).toList());
     stateListener.run();
+  }
+
+  private EventLine withLastContact(EventLine line) {
+    String node = line.fact().node();
+    return node != null && line.fact().kind().followsSilence()
+        ? line.with(line.fact().withTimes(dependencies.contacts().findLastContact(node), null))
+        : line;
   }
 
   @Override

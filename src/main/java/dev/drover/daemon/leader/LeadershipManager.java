@@ -12,6 +12,7 @@ import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.NetworkCheck;
+import dev.drover.daemon.membership.NodeContacts;
 import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.membership.ReachableNodes;
@@ -32,6 +33,7 @@ import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.recording.Decider;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
+import dev.drover.state.EventFact;
 import dev.drover.state.LogEntry;
 import dev.drover.state.StatusPatch;
 import java.time.Duration;
@@ -247,7 +249,8 @@ public final class LeadershipManager implements PausableLeadership {
         "%s: lost and not fenced; %s continues alone, because every service is safe to run twice"
             .formatted(partner(), context.node());
     next.addEvent(
-        EventLine.problem(hasOvertaken && lostMember != null ? lostMember.reason() : takeover));
+        EventLine.problem(hasOvertaken && lostMember != null ? lostMember.reason() : takeover)
+            .about(partner(), EventFact.Kind.SPLIT));
   }
 
   /** The request was accepted when the other member could still have continued. */
@@ -405,6 +408,7 @@ public final class LeadershipManager implements PausableLeadership {
     private final NetworkCheck networkCheck;
     private final BooleanSupplier mayBlameOthers;
     private final ClockComparison clocks;
+    private final NodeContacts contacts;
     private final LeaseClock leaseClock;
     private final FencingService fencingService;
 
@@ -423,6 +427,7 @@ public final class LeadershipManager implements PausableLeadership {
       this.messaging = messaging;
       this.reachableNodes = membership.reachableNodes();
       this.lossConfirmation = membership.lossConfirmation();
+      this.contacts = membership.contacts();
       this.networkCheck = networkCheck;
       this.mayBlameOthers = mayBlameOthers;
       this.clocks = clocks;
@@ -454,6 +459,7 @@ public final class LeadershipManager implements PausableLeadership {
               reachableNodes::names,
               reachableNodes::members,
               lossConfirmation,
+              contacts,
               networkCheck,
               mayBlameOthers,
               context.site().heartbeat().timeout(),

@@ -144,7 +144,8 @@ public final class StateReplicator {
             List.copyOf(fencingRecords),
             at,
             problems,
-            authors.isEmpty() ? null : authors);
+            authors.isEmpty() ? null : authors)
+            .withFacts(eventLines.stream().map(EventLine::fact).toList());
     for (byte[] part : split(change)) {
       appends.add(append(part));
     }

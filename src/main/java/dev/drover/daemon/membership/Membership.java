@@ -16,7 +16,8 @@ public record Membership(
     ReachableNodes reachableNodes,
     VoterReachability voters,
     NodeLossConfirmation lossConfirmation,
-    NodeTimeout nodeTimeout) {
+    NodeTimeout nodeTimeout,
+    NodeContacts contacts) {
   /** Creates the parts of a member that has opened no log, and knows no other node. */
   public static Membership create(
       NodeContext context, ReplicatedState state, LogStore store, NodeProtocolVersions versions) {
@@ -40,7 +41,8 @@ public record Membership(
             () -> Collections.max(List.of(site.timeouts().boot(), timeout.get())),
             context.monotonicClock(),
             context.pauses()),
-        timeout);
+        timeout,
+        new NodeContacts(context.clock(), () -> context.site().heartbeat().timeout()));
   }
 
   /** Two voters are still a pair while the site files list a third one that is being added. */

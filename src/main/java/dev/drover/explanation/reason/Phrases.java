@@ -120,6 +120,7 @@ final class Phrases {
       case MOVED_BY_OPERATOR -> "an operator moved it from %s";
       case PROMOTED_BY_OPERATOR -> "an operator moved the promoted role to %s";
       case HAS_RETURNED -> "%s is back";
+      case LEFT_STANDBY -> "%s left standby";
       case RESTART_PREVENTED -> "`on-fail: %s` prevents its restart";
       case RESERVED_FOR -> "it is reserved for %s";
       case NOT_OPTED_IN -> "no constraint allows it on %s";

@@ -212,6 +212,7 @@ public sealed interface Reason {
     MOVED_BY_OPERATOR,
     PROMOTED_BY_OPERATOR,
     HAS_RETURNED,
+    LEFT_STANDBY,
     RESTART_PREVENTED,
     RESERVED_FOR,
     NOT_OPTED_IN,

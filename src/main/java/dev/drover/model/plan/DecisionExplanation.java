@@ -122,6 +122,11 @@ public interface DecisionExplanation {
     return Stream.empty();
   }
 
+  /** Returns the rule that has concluded a wait. */
+  default Optional<String> findWaitRule(TimedWaits.Wait wait) {
+    return Optional.empty();
+  }
+
   /** Returns the user's rule that puts a node in standby. */
   default Optional<String> findStandbyRule(String node) {
     return Optional.empty();

@@ -4,6 +4,7 @@ import dev.drover.model.fact.ConditionHolds;
 import dev.drover.model.signer.HandoverWait;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -38,5 +39,24 @@ public record TimedWaits(
    * @param resource the name that the rule used
    * @param node the name of the node that it is banned from; null if it may start nowhere
    */
-  public record Wait(String resource, @Nullable String node, Instant until, String reason) {}
+  public record Wait(String resource, @Nullable String node, Instant until, String reason) {
+    /** Returns whether another wait differs at most in its end. */
+    public boolean isContinuedBy(Wait other) {
+      return resource.equals(other.resource)
+          && Objects.equals(node, other.node)
+          && reason.equals(other.reason);
+    }
+
+    /**
+     * Returns how long it lasts, and why.
+     *
+     * @param end the time at which it ends, in words
+     * @param rule null if it is unknown
+     */
+    public String describe(String end, @Nullable String rule) {
+      return rule == null
+          ? "until %s (%s)".formatted(end, reason)
+          : "until %s, because of the rule \"%s\" (%s)".formatted(end, rule, reason);
+    }
+  }
 }

@@ -59,6 +59,7 @@ final class DecisionTimeline {
         title,
         "",
         null,
+        false,
         List.of(
             period("Before", before, problems, simulated.modifications()),
             period("After", after, List.of(), List.of())),
@@ -77,6 +78,6 @@ final class DecisionTimeline {
   private void addState(ClusterAssessment assessment) {
     recorder.startPeriod(0);
     recorder.addResources(assessment);
-    Placement.of(assessment).recordIn(recorder, 0, null);
+    Placement.of(assessment).recordIn(recorder);
   }
 }

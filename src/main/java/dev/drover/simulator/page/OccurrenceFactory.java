@@ -140,13 +140,16 @@ final class OccurrenceFactory {
     if (action.kind() == ExecutorKind.FENCE) {
       return isFencing(action) ? "fence" : "unfence";
     }
+    return describeTask(action.isProbe() ? Task.PROBE : action.task(), service);
+  }
+
+  static String describeTask(TaskName name, @Nullable String service) {
     String task =
-        switch (action.task().known()) {
-          case MONITOR -> (action.isProbe() ? Task.PROBE : Task.MONITOR).text();
+        switch (name.known()) {
           case SHUT_DOWN -> "leave the cluster";
           case CLEAR_FAIL_COUNT -> "clear failures of";
           case DELETE_HISTORY -> "delete the history of";
-          default -> action.task().text().replace('_', ' ');
+          default -> name.text().replace('_', ' ');
         };
     return service == null ? task : task + " " + service;
   }

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the timeline of a scenario. */
 final class ScenarioTimeline {
@@ -39,6 +40,7 @@ final class ScenarioTimeline {
   private final TimelineRecorder recorder = new TimelineRecorder();
   private final List<Period> periods = new ArrayList<>();
   private final List<Occurrence> occurrences = new ArrayList<>();
+  private @Nullable StepReport previous;
 
   private ScenarioTimeline(Instant start, ScenarioNarrator narrator) {
     this.narrator = narrator;
@@ -53,6 +55,7 @@ final class ScenarioTimeline {
         scenario.name(),
         scenario.description(),
         AssessmentReport.date(scenario.startTime()),
+        false,
         timeline.periods,
         timeline.recorder.finish(),
         timeline.occurrences,
@@ -75,6 +78,7 @@ final class ScenarioTimeline {
           millis(change.time()), inWords(change.runningServices()), change.cause());
     }
     addOccurrences(step);
+    previous = step;
     periods.add(
         new Period(
             step.step().description(),
@@ -182,17 +186,17 @@ final class ScenarioTimeline {
         }
       }
     }
-    for (WaitPeriod wait : WaitPeriod.allIn(step)) {
+    for (WaitPeriod wait : WaitPeriod.allIn(step, previous, start)) {
       found.add(
           new Occurrence(
               period,
               millis(wait.from()),
               millis(wait.to()),
               Timeline.OccurrenceKind.WAIT,
-              wait.handover().node(),
-              wait.handover().resource(),
+              wait.node(),
+              wait.resource(),
               wait.text(),
-              wait.reason(start),
+              wait.reason(),
               false,
               false,
               null));

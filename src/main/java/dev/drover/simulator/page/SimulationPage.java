@@ -46,7 +46,7 @@ public final class SimulationPage {
     return create(DecisionTimeline.of(title, simulated), source);
   }
 
-  private static String create(Timeline timeline, PageSource source) {
+  static String create(Timeline timeline, PageSource source) {
     String style = read("page.css");
     String script = read("explanation.js") + read("page.js");
     String data =

@@ -29,6 +29,8 @@ record Startup(Duration end, String summary) {
     StepReport first = steps.get(0);
     boolean isUneventful =
         first.holds()
+            && first.rounds().stream()
+                .allMatch(round -> round.decision().executionPolicy().timedWaits().waits().isEmpty())
             && first.appliedEvents().stream()
                 .allMatch(applied ->
                     applied.event() instanceof TimePasses

@@ -1,6 +1,5 @@
 package dev.drover.simulator.page;
 
-import dev.drover.format.report.Columns;
 import dev.drover.model.ElapsedTime;
 import dev.drover.model.plan.Action;
 import dev.drover.model.status.InstanceName;
@@ -24,13 +23,12 @@ public final class TextTimeline {
   private final Instant start;
   private final ScenarioNarrator narrator;
   private final List<String> services;
-  private final List<List<String>> table = new ArrayList<>();
+  private final TimelineTable table = new TimelineTable("Event or action", "Node", "Reason");
 
   private TextTimeline(Instant start, List<String> services, ScenarioNarrator narrator) {
     this.narrator = narrator;
     this.start = start;
     this.services = services;
-    table.add(List.of("Time", "Event or action", "Node", "Reason"));
   }
 
   /**
@@ -46,13 +44,12 @@ public final class TextTimeline {
             new ScenarioNarrator(scenario, steps));
     Optional<Startup> folded = Startup.of(scenario, steps).filter(startup -> !showsStartup);
     folded.ifPresent(startup -> timeline.addStartup(startup, steps.get(0)));
-    steps.stream().skip(folded.isPresent() ? 1 : 0).forEach(timeline::addStep);
-    return "Scenario %s\n\n%s\n\nDowntime: %s\n%s\n"
-        .formatted(
-            scenario.name(),
-            String.join("\n", Columns.align(timeline.table)),
-            Downtime.describeAll(steps),
-            ScenarioReport.summarize(scenario.name(), steps));
+    for (int i = folded.isPresent() ? 1 : 0; i < steps.size(); i++) {
+      timeline.addStep(steps.get(i), i == 0 ? null : steps.get(i - 1));
+    }
+    return timeline.table.toText("Scenario " + scenario.name(), Downtime.describeAll(steps))
+        + ScenarioReport.summarize(scenario.name(), steps)
+        + "\n";
   }
 
   private void addStartup(Startup startup, StepReport step) {
@@ -60,10 +57,10 @@ public final class TextTimeline {
         .filter(applied -> !(applied.event() instanceof TimePasses))
         .forEach(applied -> addLine(applied.time(), List.of(EventText.of(applied.event()))));
     addLine(start.plus(startup.end()), List.of(startup.summary()));
-    ScenarioReport.describeResults(step, false).forEach(line -> table.add(List.of(line)));
+    ScenarioReport.describeResults(step, false).forEach(table::addText);
   }
 
-  private void addStep(StepReport step) {
+  private void addStep(StepReport step, @Nullable StepReport previous) {
     List<Row> rows = new ArrayList<>();
     for (StepReport.AppliedEvent applied : step.appliedEvents()) {
       rows.add(new Row(applied.time(), applied.time(), List.of(EventText.of(applied.event()))));
@@ -74,34 +71,24 @@ public final class TextTimeline {
           .forEach(performed ->
               rows.add(toRow(performed, narrator.findReason(step, round, performed.action()))));
     }
-    for (WaitPeriod wait : WaitPeriod.allIn(step)) {
+    for (WaitPeriod wait : WaitPeriod.allIn(step, previous, start)) {
       rows.add(
           new Row(
               wait.from(),
               wait.from(),
-              List.of("  " + wait.text(), wait.handover().node(), wait.reason(start))));
+              List.of("  " + wait.text(), Objects.toString(wait.node(), ""), wait.reason())));
     }
     rows.sort(Comparator.comparing(Row::end).thenComparing(Row::start));
-    int repetitions = 0;
-    for (int i = 0; i < rows.size(); i++) {
-      Row row = rows.get(i);
-      if (repetitions == 0) {
-        addLine(row.end, row.cells);
-      }
-      if (i + 1 < rows.size() && rows.get(i + 1).cells.equals(row.cells)) {
-        repetitions++;
-      } else if (repetitions > 0) {
-        addLine(row.end, List.of("  " + ScenarioReport.describeRepetitions(repetitions)));
-        repetitions = 0;
-      }
-    }
-    ScenarioReport.describeResults(step, false).forEach(line -> table.add(List.of(line)));
+    table.addFolded(rows.stream().map(row -> toLine(row.end, row.cells)).toList());
+    ScenarioReport.describeResults(step, false).forEach(table::addText);
   }
 
   private void addLine(Instant time, List<String> cells) {
-    List<String> line = new ArrayList<>(cells);
-    line.add(0, ElapsedTime.format(start, time));
-    table.add(line);
+    table.add(toLine(time, cells));
+  }
+
+  private TimelineTable.Row toLine(Instant time, List<String> cells) {
+    return new TimelineTable.Row(ElapsedTime.format(start, time), cells);
   }
 
   /** Routine operations, and those of fencing devices, matter only if they fail. */

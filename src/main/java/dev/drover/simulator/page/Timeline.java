@@ -2,6 +2,7 @@ package dev.drover.simulator.page;
 
 import dev.drover.model.plan.Decision;
 import dev.drover.simulator.StepReport.ExpectationResult;
+import dev.drover.simulator.page.DecisionLookup.RecordedDecision;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,14 +12,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param description what the scenario shows; may be empty
  * @param clock the time at the start, as text; null if the timeline has no times
+ * @param isReal whether it is that of a real cluster, which has one period and starts in 1970
  * @param periods the steps of a scenario, or the states before and after one decision
- * @param downtime how long each service was down; null unless the timeline is that of a scenario
+ * @param downtime how long each service was down; null for the timeline of one decision
  * @param startup the first period, if it is an uneventful start-up
  */
 record Timeline(
     String title,
     String description,
     @Nullable String clock,
+    boolean isReal,
     List<Period> periods,
     List<NodeRow> nodes,
     List<Occurrence> occurrences,
@@ -69,12 +72,14 @@ record Timeline(
 
   /** Lists what an occurrence can be. */
   enum OccurrenceKind {
-    /** The scenario made it happen. */
+    /** It happened to the cluster. */
     EVENT,
     /** The cluster did it. */
     ACTION,
-    /** A signer waited for a block. */
+    /** A signer waited for a block, or a rule made a resource wait. */
     WAIT,
+    /** Nobody knows whether some services ran. */
+    UNKNOWN,
     /** A fencing device switched a node off, or tried to. */
     FENCING
   }
@@ -86,7 +91,8 @@ record Timeline(
    * @param resource null if it concerns no resource
    * @param reason why the cluster did it; null if that is unknown
    * @param isRoutine whether it found only what was expected and changed nothing
-   * @param decision the decision that led to it; null if there was none
+   * @param decision the simulated decision that led to it; null if there was none
+   * @param recorded the same in a real cluster
    */
   record Occurrence(
       int period,
@@ -99,15 +105,47 @@ record Timeline(
       @Nullable String reason,
       boolean failed,
       boolean isRoutine,
-      @Nullable Decision decision) {
+      @Nullable Decision decision,
+      @Nullable RecordedDecision recorded) {
+    /** Creates an occurrence without a recorded decision. */
+    Occurrence(
+        int period,
+        long from,
+        long to,
+        OccurrenceKind kind,
+        @Nullable String node,
+        @Nullable String resource,
+        String text,
+        @Nullable String reason,
+        boolean failed,
+        boolean isRoutine,
+        @Nullable Decision decision) {
+      this(period, from, to, kind, node, resource, text, reason, failed, isRoutine, decision, null);
+    }
+
     /** Returns the time at which it is listed: the end of an action, or the beginning of a wait. */
     long listedAt() {
-      return kind == OccurrenceKind.WAIT ? from : to;
+      return kind == OccurrenceKind.WAIT || kind == OccurrenceKind.UNKNOWN ? from : to;
     }
 
     Occurrence withReason(@Nullable String other) {
       return new Occurrence(
-          period, from, to, kind, node, resource, text, other, failed, isRoutine, decision);
+          period, from, to, kind, node, resource, text, other, failed, isRoutine, decision, recorded);
+    }
+
+    Occurrence withBeginning(long time) {
+      return new Occurrence(
+          period, time, to, kind, node, resource, text, reason, failed, isRoutine, decision, recorded);
+    }
+
+    Occurrence withOutcome(boolean hasFailed, boolean routine) {
+      return new Occurrence(
+          period, from, to, kind, node, resource, text, reason, hasFailed, routine, decision, recorded);
+    }
+
+    Occurrence withRecorded(RecordedDecision found) {
+      return new Occurrence(
+          period, from, to, kind, node, resource, text, reason, failed, isRoutine, decision, found);
     }
   }
 }

@@ -4,8 +4,10 @@ import dev.drover.controller.transition.RecordedResourceNames;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.format.report.SubjectExplanationReport;
 import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.simulator.StepReport.ExpectationResult;
+import dev.drover.simulator.page.DecisionLookup.RecordedDecision;
 import dev.drover.simulator.page.SimulationPage.PageSource;
 import dev.drover.simulator.page.Timeline.NodeRow;
 import dev.drover.simulator.page.Timeline.Occurrence;
@@ -47,6 +49,7 @@ final class TimelineJson {
     json.writeText("title", timeline.title());
     json.writeText("description", timeline.description());
     json.writeText("clock", timeline.clock());
+    json.writeBoolean("real", timeline.isReal());
     json.writeText("downtime", timeline.downtime());
     Startup startup = timeline.startup();
     if (startup != null) {
@@ -153,6 +156,23 @@ final class TimelineJson {
     if (occurrence.decision() != null && occurrence.node() != null) {
       writeIfPresent(
           "why", explanations.add(occurrence.decision(), occurrence.node()).orElse(null));
+    }
+    RecordedDecision recorded = occurrence.recorded();
+    if (recorded != null) {
+      write(recorded);
+    }
+  }
+
+  private void write(RecordedDecision recorded) throws IOException {
+    json.startObject("decision");
+    json.writeText("id", recorded.id());
+    json.writeNumber("time", recorded.time());
+    json.writeText("subject", recorded.subject());
+    json.writeTextList("changes", recorded.changes());
+    json.endObject();
+    Decision replayed = recorded.replayed();
+    if (replayed != null) {
+      writeIfPresent("why", explanations.add(replayed, recorded.subject()).orElse(null));
     }
   }
 

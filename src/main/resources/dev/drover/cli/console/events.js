@@ -7,14 +7,14 @@ const INTERVAL = 2000;
 let events;
 let isLoading = false;
 
-/** Keeps the newest of equal events, with their number and the time of the oldest. */
+/** Keeps the newest of equal events in a row, with their number and the time of the oldest. */
 function fold(newestFirst) {
-  const byText = new Map();
+  const folded = [];
   for (const event of newestFirst) {
-    const newest = byText.get(event.text) ?? {...event, times: 0};
-    byText.set(event.text, {...newest, times: newest.times + 1, since: event.time});
+    const newest = folded.at(-1)?.text === event.text ? folded.pop() : {...event, times: 0};
+    folded.push({...newest, times: newest.times + 1, since: event.time});
   }
-  return [...byText.values()];
+  return folded;
 }
 
 function show() {

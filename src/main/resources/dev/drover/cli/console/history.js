@@ -1,110 +1,97 @@
-// The history: recorded decisions in the timeline of page.js, a few at a time.
+// The history: the timeline of page.js, kept current while the view is open.
 
-import {box, byId, cluster, errorNotice, fill, latestOnly, nameIn, notice, prose, showWhy, sleep, timeText, waiting} from './common.js';
+import {box, byId, errorNotice, fill, latestOnly, nameIn, notice, prose, request, showWhy, sleep, waiting} from './common.js';
 
-const requestTimeline = latestOnly();
+const INTERVAL = 1500;
+
+/** While nothing happens, the chart is drawn again only this often, because that can swallow a click. */
+const REDRAW_INTERVAL = 15000;
+
 const requestWhy = latestOnly();
+let selection;
+let shown = {};
+let isFollowing = false;
 
-/** For each page that was left with "Older": the decision before which it ends. */
-const ends = [];
-let shown;
-let shownText;
-let revision;
-let isLoading = false;
-let typing;
-
-function explainDecision(period, subject, nodeName) {
+function explainDecision(decision, nodeName) {
   const answer = box('div', '', waiting('Replaying the decision'));
-  requestWhy('history/why', {decision: shown.decisions[period], subject})
-    .then((result) => fill(answer, element('h3', {}, 'When the cluster decided'), showWhy(result, nodeName)))
-    .catch((error) => fill(answer, errorNotice(error)))
-    .then(() => byId('answer').scrollIntoView({block: 'nearest'}));
+  requestWhy('history/why', {decision: decision.id, subject: decision.subject})
+    .then((result) => fill(answer, showWhy(result, nodeName)))
+    .catch((error) => fill(answer, errorNotice(error)));
   return answer;
 }
 
-/** The actions of a recovery have no reason of their own, but the timeline has the failure. */
-function addRecoveryReasons({nodes, occurrences}) {
-  for (const action of occurrences.filter(({reason, routine}) => reason === undefined && !routine)) {
-    const failedOn = nodes.filter(({services}) => services.some(({name, roles}) => name === action.resource
-      && roles.some(({period, state}) => period === action.period && state === 'Failed'))).map(({name}) => name);
-    action.reason = failedOn.length > 0 ? `${action.resource} has failed on ${joinNames(failedOn)}` : undefined;
+/** The beginning of the period stays where it is, so that what the user reads does not move. */
+function readSelection() {
+  const until = Date.parse(`${byId('until').value}Z`) + 999;
+  const period = byId('period').value;
+  return {
+    since: period && (until || Date.now()) - Number(period),
+    until: until || '',
+    filter: byId('history-filter').value.trim(),
+    name: nameIn('history-filter') ?? '',
+  };
+}
+
+/** Redraws, and keeps each part scrolled to the present if it was, or else where it was. */
+function redraw(timeline, isNewSelection) {
+  const [chart, events] = [byId('scroller'), byId('event-scroller')];
+  const [left, top, eventsTop] = [chart.scrollLeft, chart.scrollTop, events.scrollTop];
+  const followsChart = isNewSelection || left + chart.clientWidth >= chart.scrollWidth - 2;
+  const followsEvents = isNewSelection || eventsTop + events.clientHeight >= events.scrollHeight - 2;
+  byId('timeline').hidden = false;
+  showTimeline(timeline, {explain: explainDecision});
+  chart.scrollTo(followsChart ? chart.scrollWidth : left, top);
+  events.scrollTop = followsEvents ? events.scrollHeight : eventsTop;
+}
+
+function show({timeline, warnings}, requested) {
+  const content = JSON.stringify([timeline.nodes, timeline.occurrences, timeline.downtime, timeline.periods[0].notes]);
+  if (requested !== shown.selection || content !== shown.content || Date.now() > shown.time + REDRAW_INTERVAL) {
+    redraw(timeline, requested !== shown.selection);
+    shown = {selection: requested, content, time: Date.now()};
+  }
+  showState(warnings.join(), warnings.map((warning) => notice('warning', box('p', '', prose(warning)))));
+}
+
+/** Replaces the notices only if their text has changed, because screen readers announce them. */
+function showState(text, notices) {
+  if (byId('history-state').dataset.text !== text) {
+    byId('history-state').dataset.text = text;
+    fill(byId('history-state'), notices);
   }
 }
 
-function show(result) {
-  addRecoveryReasons(result.timeline);
-  shown = result;
-  const isEmpty = result.decisions.length === 0;
-  byId('timeline').hidden = isEmpty;
-  if (!isEmpty) {
-    showTimeline(result.timeline, {timeText, explain: explainDecision});
-    byId('scroller').scrollLeft = byId('scroller').scrollWidth;
-  }
-}
-
-function showState() {
-  byId('older').disabled = shown.olderBefore === undefined;
-  byId('newer').disabled = ends.length === 0;
-  fill(byId('history-state'),
-    shown.warnings.map((warning) => notice('warning', box('p', '', prose(warning)))),
-    box('p', '', shown.decisions.length === 0
-      ? 'No recorded decision changes such a resource or node.'
-      : 'Each column is a decision. Click a bar, a mark or an action to see why, or use the arrow keys and Enter.',
-    ' ', shown.timeline.description));
-}
-
-async function load(isRequested) {
-  const start = Date.now();
-  isLoading = true;
-  revision = cluster.revision;
-  if (isRequested) {
-    fill(byId('history-state'), waiting('Replaying decisions on this machine'));
-  }
+/** Loads the timeline once, and returns whether it is worth loading again at once. */
+async function load() {
+  const requested = selection;
   try {
-    const result = await requestTimeline('history', {
-      before: ends.at(-1) ?? '',
-      filter: byId('history-filter').value.trim(),
-      name: nameIn('history-filter') ?? '',
-      fold: byId('fold-history').checked ? 'yes' : '',
-      until: Date.parse(byId('until').value) + 999 || '',
-    });
-    const text = JSON.stringify(result);
-    if (text !== shownText) {
-      shownText = text;
-      show(result);
+    const result = await request('history', requested);
+    if (requested === selection) {
+      show(result, requested);
     }
-    showState();
+    return requested !== selection || result.lacksReasons;
   } catch (error) {
-    fill(byId('history-state'), errorNotice(error));
-  }
-  await sleep(Math.min(10000, Math.max(1000, Date.now() - start)));
-  isLoading = false;
-  if (!byId('view-history').hidden) {
-    updateHistory();
+    showState(error.message, [
+      shown.content && notice('warning', box('p', '', 'The history below is not being updated.')), errorNotice(error)]);
+    return false;
   }
 }
 
-/** Follows the cluster, unless the user reads an answer or an older page. */
-export function updateHistory() {
-  const isReading = ends.length > 0 || byId('until').value !== '' || byId('timeline').contains(document.activeElement);
-  if (!isLoading && revision !== cluster.revision && !isReading) {
-    load(shown === undefined);
+/** Follows the cluster while the view is open. Not every event changes the status. */
+export async function updateHistory() {
+  if (isFollowing) {
+    return;
   }
+  isFollowing = true;
+  selection = readSelection();
+  if (shown.content === undefined) {
+    showState('loading', waiting('Reading the events, and replaying their decisions on this machine'));
+  }
+  while (!byId('view-history').hidden) {
+    const hasMore = !document.hidden && await load();
+    await sleep(hasMore ? 100 : INTERVAL);
+  }
+  isFollowing = false;
 }
 
-byId('older').addEventListener('click', () => {
-  if (ends.at(-1) !== shown.olderBefore) {
-    ends.push(shown.olderBefore);
-  }
-  load(true);
-});
-byId('newer').addEventListener('click', () => {
-  ends.pop();
-  load(true);
-});
-byId('timeline').addEventListener('focusout', () => setTimeout(updateHistory));
-document.querySelector('#view-history .heading').addEventListener('input', () => {
-  ends.length = 0;
-  clearTimeout(typing);
-  typing = setTimeout(() => load(true), 400);
-});
+document.querySelector('#view-history .heading').addEventListener('input', () => { selection = readSelection(); });

@@ -6,11 +6,18 @@ let data;
 let hasTimes;
 let scale;
 
-/** For the history of a running cluster: `timeText(time)`, and `explain(period, subject, node)`. */
+/** In the console, `explain(decision, node)` replays a recorded decision. A file contains its explanations. */
 let live;
 
-/** Formats milliseconds since the start as the terminal does. */
+function dayOf(milliseconds) {
+  return new Date(milliseconds).toISOString().slice(0, 10);
+}
+
+/** Formats a time as the terminal does: since the start of a scenario, or in UTC for a real cluster. */
 function clockTime(milliseconds) {
+  if (data.real) {
+    return new Date(milliseconds).toISOString().slice(11, 23);
+  }
   const seconds = Math.floor(milliseconds / 1000);
   const pad = (count) => String(count % 60).padStart(2, '0');
   return `${Math.floor(seconds / 3600)}:${pad(Math.floor(seconds / 60))}:${pad(seconds)}`;
@@ -22,22 +29,25 @@ function timeRange(from, to) {
 
 function periodName(index) {
   const title = data.periods[index].title;
-  if (live) {
-    return `${live.timeText(data.periods[index].from)} ${title}`;
-  }
-  return hasTimes ? `Step ${index + 1}: ${title}` : title;
+  return hasTimes && !data.real ? `Step ${index + 1}: ${title}` : title;
+}
+
+/** Names the step of a span or occurrence, or its day in a real cluster. */
+function contextOf(item) {
+  return data.real ? `${dayOf(item.from)} (UTC)` : periodName(item.period);
 }
 
 // The scale: a second has the same length everywhere, but long waits are shorter.
 
 const SECOND = 26;
+const REAL_SECOND = 48;
 const LONGEST_EVEN_WAIT = 3;
 const PERIOD_MIN = 150;
-const PERIOD_END = 50;
+const PERIOD_END = 64;
 
 function waitLength(milliseconds) {
   const seconds = milliseconds / 1000;
-  return SECOND * (seconds <= LONGEST_EVEN_WAIT
+  return (data.real ? REAL_SECOND : SECOND) * (seconds <= LONGEST_EVEN_WAIT
     ? seconds
     : LONGEST_EVEN_WAIT + Math.log2(seconds / LONGEST_EVEN_WAIT));
 }
@@ -50,7 +60,7 @@ function createScale() {
     node.states.forEach(add);
     node.services.forEach((service) => service.roles.forEach(add));
   });
-  data.occurrences.forEach(add);
+  data.occurrences.filter((each) => !data.real || (isMarked(each) && each.node !== undefined)).forEach(add);
   let length = 0;
   const periods = times.map((unordered) => {
     const start = length;
@@ -79,6 +89,11 @@ function startOf(item) {
   return scale.periods[item.period].positions.get(item.from);
 }
 
+/** Returns the time under which an occurrence is listed. */
+function listedAt(occurrence) {
+  return occurrence.at ?? occurrence.to;
+}
+
 function endOf(item) {
   const period = scale.periods[item.period];
   return item.to === undefined ? period.end : period.positions.get(item.to);
@@ -88,12 +103,14 @@ function endOf(item) {
 
 const targets = new Map();
 const rows = [];
+let selectedId;
 
 /** Makes a cell or mark of the chart selectable. */
 function addTarget(cell, row, id, label, from, showAnswer) {
   cell.setAttribute('role', 'gridcell');
   cell.setAttribute('aria-label', label);
   cell.setAttribute('aria-selected', 'false');
+  cell.dataset.target = id;
   cell.tabIndex = -1;
   cell.title = label;
   const target = {cell, id, from, row: rows.length, showAnswer};
@@ -135,13 +152,18 @@ function moveFocus(event, target) {
   }
 }
 
-function select(target) {
+function highlight(target) {
+  selectedId = target.id;
   document.querySelectorAll('[aria-selected="true"]').forEach((other) => {
     other.setAttribute('aria-selected', 'false');
   });
   document.querySelector('#events [aria-current]')?.removeAttribute('aria-current');
   target.cell?.setAttribute('aria-selected', 'true');
   target.button?.setAttribute('aria-current', 'true');
+}
+
+function select(target) {
+  highlight(target);
   const answer = document.getElementById('answer');
   answer.replaceChildren(...target.showAnswer().filter((part) => part));
   if (!live) {
@@ -162,9 +184,9 @@ function shellWord(word) {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }
 
-/** Names the command that explains the end of a step, or the cluster in a file. */
-function whyCommand(subject, period, isComplete) {
-  const step = hasTimes ? ['--at', String(period + 1)] : [];
+/** Names the command that explains the end of a step, a recorded decision, or the cluster in a file. */
+function whyCommand(subject, at, isComplete) {
+  const step = hasTimes ? ['--at', String(at)] : [];
   const purpose = isComplete ? 'In a terminal: ' : 'For the full reason, run: ';
   return element('p', {class: 'muted'}, purpose, element('code', {},
     ['drover', 'why', subject, ...data.whyArguments, ...step].map(shellWord).join(' ')));
@@ -172,9 +194,6 @@ function whyCommand(subject, period, isComplete) {
 
 /** Explains a resource or node as it is at the end of a period, as each partition sees it. */
 function explainAtEnd(period, name, nodeName) {
-  if (live) {
-    return [live.explain(period, name, nodeName)];
-  }
   const views = data.periods[period].views;
   const subjectOf = (view) => lookUp(lookUp(view.instances, nodeName), name) ?? name;
   const indexOf = (view) => lookUp(view.why, subjectOf(view));
@@ -191,44 +210,73 @@ function explainAtEnd(period, name, nodeName) {
     ]),
     views.length === 0 && element('p', {}, 'No member is left to decide.'),
     (hasTimes || !isComplete) && views.length > 0
-      && whyCommand(subjectOf(views[0]), period, isComplete),
+      && whyCommand(subjectOf(views[0]), period + 1, isComplete),
   ];
 }
 
 function describeSpan(span) {
   return [
-    periodName(span.period),
-    hasTimes && !live && (span.to === undefined ? `since ${clockTime(span.from)}` : timeRange(span.from, span.to)),
+    contextOf(span),
+    hasTimes && (span.to === undefined ? `since ${clockTime(span.from)}` : timeRange(span.from, span.to)),
+    data.real && span.to !== undefined && duration(span.to - span.from),
     span.cause && `after: ${span.cause}`,
   ].filter((part) => part).join(' · ');
 }
 
 /** Introduces an explanation that is not about the selected time. */
 function endOfStep() {
-  return !live && element('h3', {}, 'At the end of the step');
+  return element('h3', {}, 'At the end of the step');
+}
+
+/** Shows why a real cluster has done something, and the recorded decision behind it. */
+function explainRecorded({decision, node, reason, why}) {
+  const stored = data.explanations[why];
+  return [
+    reason && element('p', {class: 'reason'}, `Reason: ${reason}`),
+    ...(decision === undefined ? [] : [
+      element('h3', {}, `Decision ${decision.id}, at ${clockTime(decision.time)}`),
+      decision.changes.length > 0 && list(decision.changes),
+      ...(live ? [live.explain(decision, node)] : (stored && explain(stored, node)) ?? []),
+      whyCommand(decision.subject, decision.id, live !== undefined || stored?.brief === false),
+    ]),
+  ];
+}
+
+/** Explains a span of a real cluster by the action that began it. */
+function explainBeginning(span, subject, nodeName = subject) {
+  const isAbout = (each) => each.node === nodeName && (each.resource === subject || each.kind === 'fencing');
+  const action = data.occurrences.findLast((each) => (
+    isAbout(each) && !each.routine && [each.from, each.to].includes(span.from)));
+  return action === undefined ? [] : explainRecorded(action);
 }
 
 function answerSpan(title, span, subject, nodeName) {
   return [
     element('h2', {}, title),
     element('p', {class: 'muted'}, describeSpan(span)),
-    span.to !== undefined && endOfStep(),
-    ...explainAtEnd(span.period, subject, nodeName),
+    ...(data.real
+      ? explainBeginning(span, subject, nodeName)
+      : [span.to !== undefined && endOfStep(), ...explainAtEnd(span.period, subject, nodeName)]),
+  ];
+}
+
+function explainSimulated({node, resource, period, reason, why}) {
+  if (why !== undefined) {
+    return explain(data.explanations[why], node);
+  }
+  const subject = resource ?? node;
+  return [
+    reason && element('p', {}, `Reason: ${reason}`),
+    ...(subject === undefined ? [] : [hasTimes && endOfStep(), ...explainAtEnd(period, subject, node)]),
   ];
 }
 
 function answerOccurrence(occurrence) {
-  const {node, resource, period, reason, why} = occurrence;
-  const time = hasTimes && !live ? ` · ${timeRange(occurrence.from, occurrence.to)}` : '';
+  const time = hasTimes ? ` · ${timeRange(occurrence.from, occurrence.to)}` : '';
   return [
     element('h2', {}, occurrenceTitle(occurrence)),
-    element('p', {class: 'muted'}, periodName(period) + time),
-    why === undefined && reason && element('p', {}, `Reason: ${reason}`),
-    ...(why !== undefined
-      ? explain(data.explanations[why], node)
-      : (resource ?? node) === undefined
-        ? []
-        : [hasTimes && endOfStep(), ...explainAtEnd(period, resource ?? node, node)]),
+    element('p', {class: 'muted'}, contextOf(occurrence) + time),
+    ...(data.real ? explainRecorded(occurrence) : explainSimulated(occurrence)),
   ];
 }
 
@@ -292,39 +340,57 @@ function addPeriods(chart) {
   rows.push(row);
 }
 
-function addTimes(chart) {
-  const track = addRow(chart, 'times', 'since the start');
-  track.parentElement.setAttribute('aria-hidden', 'true'); // each cell says its time
-  let free = 0;
-  let last;
-  scale.periods.forEach(({positions}) => positions.forEach((position, time) => {
-    const text = clockTime(time);
-    if (position >= free && text !== last) {
+/** Labels the times of marks first, and then others for which there is room. */
+function addTimeLabels(track) {
+  const points = scale.periods.flatMap(({positions}) => [...positions]);
+  const marked = new Set(data.occurrences.filter(isMarked).map(listedAt));
+  const labelled = [];
+  for (const [time, position] of [...points.filter(([each]) => marked.has(each)), ...points]) {
+    const text = clockTime(time).replace(/\.\d+$/, '');
+    const end = position + 12 + 7 * text.length;
+    if (labelled.every((other) => other.time !== time && (other.end <= position || other.position >= end))) {
+      labelled.push({time, position, end});
       track.append(place(element('div', {class: 'time'}, text), position));
-      free = position + 12 + 7 * text.length;
-      last = text;
     }
-  }));
+  }
+}
+
+/** Draws the axis of time, which is dotted where a wait is compressed. */
+function addTimes(chart) {
+  const track = addRow(chart, 'times', data.real ? 'UTC' : 'since the start');
+  track.parentElement.setAttribute('aria-hidden', 'true'); // each cell says its time
+  for (const {positions} of scale.periods) {
+    const points = [...positions];
+    points.slice(1).forEach(([time, position], index) => {
+      const [earlier, start] = points[index];
+      const isCompressed = time - earlier > 1000 * LONGEST_EVEN_WAIT;
+      const stretch = element('div', {class: `stretch${isCompressed ? ' compressed' : ''}`},
+        isCompressed && data.real ? duration(time - earlier) : '');
+      track.append(place(stretch, start, position));
+    });
+  }
+  addTimeLabels(track);
 }
 
 function occurrenceLabel(occurrence) {
-  const time = hasTimes && !live ? `, ${timeRange(occurrence.from, occurrence.to)}` : '';
-  return `${occurrenceTitle(occurrence)}, ${periodName(occurrence.period)}${time}`;
+  const time = hasTimes ? `, ${timeRange(occurrence.from, occurrence.to)}` : '';
+  return `${occurrenceTitle(occurrence)}, ${contextOf(occurrence)}${time}`;
 }
 
-/** Adds marks, side by side where they happen at the same time. Returns how many each place has. */
+/** Adds marks at their times, side by side if they would overlap. Returns how far they reach beyond each place. */
 function addMarks(track, row, occurrences) {
   const taken = new Map();
+  let free = 0;
   occurrences.forEach((occurrence) => {
-    const position = hasTimes
-      ? startOf(occurrence)
-      : scale.periods[occurrence.period].end - PERIOD_END;
-    const before = taken.get(position) ?? 0;
-    taken.set(position, before + 1);
+    const period = scale.periods[occurrence.period];
+    const position = hasTimes ? period.positions.get(listedAt(occurrence)) : period.end - PERIOD_END;
+    const left = Math.max(free, position - MARK / 2);
+    free = left + MARK;
+    taken.set(position, free - position);
     const mark = element('div', {class: `mark${occurrence.failed ? ' failed' : ''}`},
       occurrence.failed ? '✕' : occurrence.kind === 'fencing' ? '↯' : '!');
     place(mark, position);
-    mark.style.marginLeft = `${2 + MARK * before}px`;
+    mark.style.marginLeft = `${1 + left - position}px`;
     track.append(addTarget(mark, row, occurrence.id, occurrenceLabel(occurrence), position + 0.1,
       () => answerOccurrence(occurrence)));
   });
@@ -332,17 +398,27 @@ function addMarks(track, row, occurrences) {
 }
 
 /** Keeps the text of a cell next to the marks at its beginning. */
-function leaveRoom(cell, marks) {
-  cell.style.paddingLeft = `${4 + MARK * (marks ?? 0)}px`;
+function leaveRoom(cell, room) {
+  cell.style.textIndent = `${4 + (room ?? 0)}px`;
+}
+
+/** Hides the texts that do not fit into their cells. The colour and the tooltip still say the same. */
+function hideCutTexts() {
+  const cells = [...document.querySelectorAll('#chart .node .cell')];
+  cells.forEach((cell) => cell.classList.remove('narrow'));
+  cells.filter((cell) => cell.scrollWidth > cell.clientWidth).forEach((cell) => cell.classList.add('narrow'));
 }
 
 function stateClass(state) {
   const text = state.toLowerCase();
+  if (text === 'unknown') {
+    return text;
+  }
   return text === 'online' ? 'good' : text.startsWith('offline') ? 'down' : 'doubtful';
 }
 
 function isMarked(occurrence) {
-  return occurrence.failed || ['event', 'fencing'].includes(occurrence.kind);
+  return occurrence.failed || (!occurrence.routine && ['event', 'fencing'].includes(occurrence.kind));
 }
 
 /** Finds the row of a node for an occurrence. An event without a node marks where the service ran. */
@@ -390,21 +466,35 @@ function addNode(chart, node, colors) {
     .filter((mark) => mark.service === service).map(({occurrence}) => occurrence)));
 }
 
+function describeRole(service, nodeName, span) {
+  const role = span.state?.toLowerCase();
+  const where = nodeName === '' ? '' : ` on ${nodeName}`;
+  const [runs, doesNotRun, is] = span.to === undefined ? ['runs', 'does not run', 'is'] : ['ran', 'did not run', 'was'];
+  if (role === 'unknown') {
+    return `It is unknown whether ${service} ${runs}${where}`;
+  }
+  if (role === 'starting' || role === 'stopping') {
+    return `${service} ${is} ${role}${where}`;
+  }
+  return role === undefined
+    ? `${service} ${doesNotRun}${where}`
+    : `${service} ${runs}${where}${role === 'started' ? '' : ` (${role})`}`;
+}
+
+function roleClass(role) {
+  return role === undefined || role === 'unknown' ? role ?? '' : `runs ${role}`;
+}
+
 function addService(group, node, service, colors, occurrences) {
   const row = [];
   const track = addRow(group, 'service', service.name,
     service.group === service.name ? service.name : `${service.name} in ${service.group}`);
   const taken = addMarks(track, row, occurrences);
-  track.style.setProperty('--color', live ? 'var(--ok)' : colors.get(service.group) ?? 'var(--spare)');
+  track.style.setProperty('--color', colors.get(service.group) ?? 'var(--spare)');
   service.roles.forEach((span) => {
     const role = span.state?.toLowerCase();
-    const where = node.name === '' ? '' : ` on ${node.name}`;
-    const [runs, doesNotRun] = span.to === undefined ? ['runs', 'does not run'] : ['ran', 'did not run'];
-    const title = role === undefined
-      ? `${service.name} ${doesNotRun}${where}`
-      : `${service.name} ${runs}${where}${role === 'started' ? '' : ` (${role})`}`;
-    const cell = element('div', {class: `cell${role === undefined ? '' : ` runs ${role}`}`},
-      role === undefined || role === 'started' ? '' : role);
+    const title = describeRole(service.name, node.name, span);
+    const cell = element('div', {class: `cell ${roleClass(role)}`}, role === undefined || role === 'started' ? '' : role);
     leaveRoom(cell, taken.get(startOf(span)));
     track.append(place(addTarget(cell, row,
       `${node.name}/${service.name}/${span.period + 1}/${span.from}`,
@@ -430,12 +520,17 @@ function addChart() {
   chart.style.setProperty('--length', `${scale.length}px`);
   const groups = services.filter((service) => !service.isFencingDevice).map(({group}) => group);
   const colors = new Map([...new Set(groups)].map((group, index) => [group, `var(--group-${index % 6})`]));
-  addPeriods(chart);
-  if (hasTimes && !live) {
+  if (!data.real) {
+    addPeriods(chart);
+  }
+  if (hasTimes) {
     addTimes(chart);
   }
   data.nodes.forEach((node) => addNode(chart, node, colors));
-  rows[0][0].cell.tabIndex = 0;
+  if (rows.length > 0) {
+    rows[0][0].cell.tabIndex = 0;
+  }
+  hideCutTexts();
 }
 
 // The texts around the chart
@@ -444,13 +539,17 @@ function addHeader() {
   document.title = `${data.title} – Drover`;
   document.getElementById('title').append(data.title);
   document.getElementById('description').append(data.description ?? '');
+}
+
+function addResult() {
   const results = data.periods.flatMap((period, index) => (
     period.expectations.map((expectation) => ({index, ...expectation}))));
   const failed = results.filter((result) => result.instead !== undefined);
-  const withStep = (index, text) => (hasTimes ? `Step ${index + 1}: ${text}` : text);
+  const withStep = (index, text) => (hasTimes && !data.real ? `Step ${index + 1}: ${text}` : text);
   const collect = (name) => data.periods.flatMap((period, index) => (
     period[name].map((text) => withStep(index, text))));
   const result = document.getElementById('result');
+  result.replaceChildren(...(data.real ? [element('p', {class: 'muted'}, `The events ${periodName(0)}`)] : []));
   if (results.length > 0) {
     result.append(element('p', {class: failed.length > 0 ? 'failed' : ''},
       `${failed.length > 0 ? '✕' : '✓'} ${results.length - failed.length} of ${results.length} expectations passed`));
@@ -470,19 +569,24 @@ function addHeader() {
   if (items.length > 0) {
     result.append(list(items));
   }
-  document.getElementById('hint').append(
-    'Click a bar, a gap or a mark to see why, or use the arrow keys and Enter.',
-    hasTimes ? ` Times are relative to ${data.clock}. Long waits are compressed.` : '');
+  const clock = data.real ? 'in UTC' : `relative to ${data.clock}`;
+  document.getElementById('hint').replaceChildren(
+    'Click a bar, a mark or an action to see why, or use the arrow keys and Enter.',
+    hasTimes ? ` Times are ${clock}. The axis is dotted where a long wait is compressed.` : '');
 }
 
-/** Explains the colours and marks of the chart. */
+/** Explains those colours and marks that the chart has. */
 function addKey() {
   const entries = [
     ['good', '', 'online'], ['doubtful', '', 'standby, maintenance or not yet fenced'], ['down', '', 'offline'],
-    ['runs', '', 'runs (one colour per group)'], ['runs unpromoted', '', 'runs unpromoted'], ['runs failed', '', 'has failed'],
-    ['runs device', '', 'fencing device'], ['fencing', '', 'being fenced'], ['mark', '!', 'event'], ['mark failed', '✕', 'failed action'],
-  ];
-  document.getElementById('key').append(...entries.map(([style, sign, meaning]) => (
+    ['unknown', '', 'unknown'], ['runs', '', 'runs (one colour per group)'], ['runs unpromoted', '', 'runs unpromoted'],
+    ['runs starting', '', 'starts or stops'], ['runs failed', '', 'has failed'], ['fencing', '', 'being fenced'],
+    ['mark', '!', 'event'], ['mark failed', '✕', 'failed action'],
+  ].filter(([style]) => document.querySelector(`#chart .${style.replace(' ', '.')}`));
+  if (data.nodes.some((node) => node.services.some((service) => service.isFencingDevice))) {
+    entries.push(['runs device', '', 'fencing device']);
+  }
+  document.getElementById('key').replaceChildren(...entries.map(([style, sign, meaning]) => (
     element('li', {}, element('span', {class: `sample ${style}`, 'aria-hidden': 'true'}, sign), meaning))));
 }
 
@@ -501,26 +605,36 @@ function foldStartup(body) {
 
 function addEvents() {
   const table = document.getElementById('events');
-  const isOrdered = !hasTimes || live;
+  const isOrdered = !hasTimes;
   const headers = [isOrdered ? 'Order' : 'Time', 'Node', isOrdered ? 'Action' : 'Event', 'Reason'];
-  document.getElementById('events-title').textContent = live ? 'Planned actions' : isOrdered ? 'Actions' : 'Events';
+  document.getElementById('events-title').textContent = isOrdered ? 'Actions' : 'Events';
   table.replaceChildren(element('thead', {},
     element('tr', {}, ...headers.map((text) => element('th', {scope: 'col'}, text)))));
   data.periods.forEach((period, index) => {
     const body = element('tbody');
-    if (hasTimes) {
-      body.append(element('tr', {}, element('th', {colspan: 4, scope: 'rowgroup'}, periodName(index))));
+    let heading;
+    const addHeading = (text) => {
+      if (text !== heading) {
+        heading = text;
+        body.append(element('tr', {}, element('th', {colspan: 4, scope: 'rowgroup'}, text)));
+      }
+    };
+    if (hasTimes && !data.real) {
+      addHeading(periodName(index));
     }
     data.occurrences.filter((occurrence) => occurrence.period === index).forEach((occurrence) => {
       const {id} = occurrence;
+      if (data.real) {
+        addHeading(`${dayOf(listedAt(occurrence))} (UTC)`);
+      }
       if (!targets.has(id)) {
         targets.set(id, {id, showAnswer: () => answerOccurrence(occurrence)});
       }
-      const button = element('button', {type: 'button'}, occurrence.text);
+      const button = element('button', {type: 'button', 'data-target': id}, occurrence.text);
       targets.get(id).button = button;
       button.addEventListener('click', () => select(targets.get(id)));
       body.append(element('tr', {class: `${isOrdered ? 'ordered' : ''} ${occurrence.routine ? 'routine' : ''}`, 'data-kind': occurrence.kind},
-        element('td', {}, isOrdered ? '' : clockTime(occurrence.at ?? occurrence.to)),
+        element('td', {}, isOrdered ? '' : clockTime(listedAt(occurrence))),
         element('td', {}, occurrence.node ?? ''),
         element('td', {class: occurrence.failed ? 'failed' : ''}, button),
         element('td', {}, occurrence.reason ?? '')));
@@ -531,7 +645,7 @@ function addEvents() {
     table.append(body);
   });
   if (data.occurrences.every((each) => each.routine)) {
-    table.createCaption().append('The cluster changes nothing.');
+    table.createCaption().append(data.real ? 'Nothing happened.' : 'The cluster changes nothing.');
   }
   const routine = document.getElementById('routine');
   document.getElementById('routine-label').hidden = !data.occurrences.some((each) => each.routine);
@@ -551,26 +665,44 @@ function selectByAddress() {
   }
 }
 
-/** Shows a timeline in place of the former one. */
+/** Gives each occurrence an id. In a real cluster, it stays the same when older events are deleted. */
+function identifyOccurrences() {
+  const counts = new Map();
+  data.occurrences.forEach((occurrence, index) => {
+    const key = `${occurrence.from}/${occurrence.node ?? ''}/${occurrence.resource ?? ''}`;
+    counts.set(key, (counts.get(key) ?? 0) + 1);
+    occurrence.id = data.real ? `event-${key}/${counts.get(key)}` : `event-${index + 1}`;
+  });
+}
+
+/** Shows a timeline in place of the former one. The selection, its answer and the focus stay. */
 function showTimeline(timeline, liveHistory) {
+  const focused = document.activeElement;
   data = timeline;
   live = liveHistory;
   hasTimes = data.clock !== undefined;
-  data.occurrences.forEach((occurrence, index) => { occurrence.id = `event-${index + 1}`; });
+  identifyOccurrences();
   scale = createScale();
   targets.clear();
   rows.length = 0;
   document.getElementById('chart').replaceChildren();
-  document.getElementById('answer').replaceChildren();
   addChart();
   addEvents();
+  addResult();
+  addKey();
+  if (targets.has(selectedId)) {
+    highlight(targets.get(selectedId));
+  }
+  const target = targets.get(focused?.dataset.target);
+  (focused?.tagName === 'BUTTON' ? target?.button : target?.cell)?.focus({preventScroll: true});
 }
 
-// The page of `drover simulate` contains its data.
+window.addEventListener('resize', hideCutTexts);
+
+// A page in a file contains its data.
 if (document.getElementById('data')) {
   showTimeline(JSON.parse(document.getElementById('data').textContent));
   addHeader();
-  addKey();
   selectByAddress();
   window.addEventListener('hashchange', selectByAddress);
 }

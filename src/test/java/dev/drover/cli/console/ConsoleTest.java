@@ -49,6 +49,7 @@ class ConsoleTest {
       READ GET /events.js
       READ GET /explanation.js
       READ GET /exploration.css
+      READ GET /history.css
       READ GET /history.js
       READ GET /icon.svg
       READ GET /inspector.js

@@ -196,15 +196,8 @@ class ConsoleIT {
 
   private static void readHistory(ConsolePage page) throws IOException {
     page.click("nav a", "History");
-    page.waitFor("#events tr", "peer is no longer part of the cluster");
-    page.waitFor("#chart [aria-label^='peerservice runs on pcmk1']", "");
+    page.waitFor("#events tr", "was fenced");
+    page.waitFor("#downtime", " s");
     page.screenshot("history");
-    page.waitFor("#events tr", "peerservice has failed on pcmk1");
-    page.click("#events button", "fence (");
-    assertThat(page.waitFor("#answer .sentence", "pcmk2")).contains("fenced");
-    page.screenshot("history-why");
-    page.browser().evaluate("document.getElementById('until').value = '2001-01-01T00:00'");
-    page.click("#fold-history", "");
-    page.waitFor("#history-state", "No recorded decision");
   }
 }

@@ -44,6 +44,33 @@ class TimelineOptionTest {
   }
 
   @Test
+  void repairedFailureIsNoReasonForALaterStart() {
+    assertThat(piped("--timeline scenarios/handover/halted-chain.yaml").split("leaves standby")[1])
+        .contains("start peer node1 it can run again, because node1 left standby")
+        .doesNotContain("failed");
+  }
+
+  @Test
+  void waitOfARuleIsListedOnceWithTheRuleAndItsReason() {
+    String policy = "docs/policies/wait-after-fencing";
+    assertThat(simulateWithPolicy(policy, "wait-after-fencing.feature", "active"))
+        .containsOnlyOnce("signer waits")
+        .containsPattern(
+            "signer waits until 0:02:\\d\\d, because of the rule \"After fencing, .*\" \\(the fencing of ash\\)");
+  }
+
+  @Test
+  void banOfARuleIsListedOnceWithTheRuleAndItsReason() {
+    assertThat(simulateWithPolicy("docs/policies/quarantine", "quarantine.feature", "third"))
+        .containsOnlyOnce("api is banned fir until 2:")
+        .contains("closes a node for two hours\" (repeated fencing)");
+  }
+
+  private static String simulateWithPolicy(String policy, String feature, String word) {
+    return piped("--timeline --rules %1$s --scenario %3$s %1$s/%2$s".formatted(policy, feature, word));
+  }
+
+  @Test
   void pipesFilesAndOtherOptionsKeepTheFullReport() {
     String start = PAIR + "first-start.yaml";
     assertThat(piped(start))

@@ -7,6 +7,8 @@ import dev.drover.executor.StartRecord;
 import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
 import dev.drover.protocol.OperationReport;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -55,6 +57,7 @@ public final class TestExecutors {
         TimeoutAdvisor.ASSUMING,
         eventLoop,
         resultListener,
-        OperationLog.NONE);
+        OperationLog.NONE,
+        InstantSource.fixed(Instant.EPOCH));
   }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** The cluster file of a {@link Setup}, and the edits that an operator makes to it. */
 public final class ClusterFile {
   /** A resource with this suffix is another name for the same service. */
-  private static final String RENAMED = "-b";
+  static final String RENAMED = "-b";
 
   /** Begins the name of the fencing device of one node. */
   private static final String DEVICE_OF = "power-";

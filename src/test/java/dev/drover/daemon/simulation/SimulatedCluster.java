@@ -121,6 +121,9 @@ public final class SimulatedCluster implements AutoCloseable {
   /** The calls that changed a service, such as {@code start web n1}. */
   public final List<String> agentCalls = new ArrayList<>();
 
+  /** Receives each call of an agent that has ended. */
+  Consumer<MachineRecord.Call> onAgentEnded = call -> {};
+
   private final Map<String, SimulatedMachine> machines = new LinkedHashMap<>();
   private final Consumer<String> trace;
   private String lastLeader;

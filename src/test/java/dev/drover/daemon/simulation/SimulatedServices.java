@@ -266,6 +266,7 @@ public final class SimulatedServices {
     private final String service;
     private final Consumer<AgentResult> whenEnded;
     private final State before;
+    private final long beganMillis = time.millis();
 
     /** The state while this agent works; null if it changes nothing, or has done so. */
     private @Nullable State during;
@@ -522,6 +523,9 @@ public final class SimulatedServices {
 
     private void end(AgentResult result) {
       agents.remove(this);
+      cluster.onAgentEnded.accept(
+          new MachineRecord.Call(
+              machine.name, service, call.task().text(), beganMillis, time.millis()));
       if (call.task().isStartOrPromote() && !isUnitStart() && !daemon.threads.isAlive()) {
         activatedWithoutDaemon.add(service);
       } else if (call.task() == Task.START) {

@@ -40,6 +40,7 @@ import dev.drover.daemon.command.nodes.LogSalvageHandler;
 import dev.drover.daemon.command.nodes.NodeChangeHandler;
 import dev.drover.daemon.command.nodes.NodeStopHandler;
 import dev.drover.daemon.command.nodes.PowerOffCheck;
+import dev.drover.daemon.command.reports.ActivityHandler;
 import dev.drover.daemon.command.reports.EventFormatter;
 import dev.drover.daemon.command.reports.ExplanationHandler;
 import dev.drover.daemon.command.reports.RecordingHandler;
@@ -98,6 +99,7 @@ final class CommandHandlers {
   final ReadinessHandler readiness;
   final StateExporter exporter;
   final RecordingHandler recordings;
+  final ActivityHandler activity;
   final ConfigurationCommandHandler configuration;
   final VerificationHandler verification;
   final LocationCommandHandler locations;
@@ -175,6 +177,8 @@ final class CommandHandlers {
     PrivateParameterSurvey privateParameters = new PrivateParameterSurvey(survey);
     recordings =
         new RecordingHandler(context, replicatedState, rules.recorder(), privateParameters);
+    activity =
+        new ActivityHandler(context, replicatedState, leadership, membership.contacts(), queryThread);
     verification = new VerificationHandler(context, stored, rules, survey, forecasts);
     locations = new LocationCommandHandler(context, stored, rules, verification, forecasts);
     configuration =

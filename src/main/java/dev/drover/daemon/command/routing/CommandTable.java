@@ -42,6 +42,7 @@ import dev.drover.protocol.OperatorRequest.RunChecks;
 import dev.drover.protocol.OperatorRequest.SalvageLog;
 import dev.drover.protocol.OperatorRequest.SetAttribute;
 import dev.drover.protocol.OperatorRequest.SetTicket;
+import dev.drover.protocol.OperatorRequest.ShowActivity;
 import dev.drover.protocol.OperatorRequest.ShowAgentMetadata;
 import dev.drover.protocol.OperatorRequest.ShowAttributes;
 import dev.drover.protocol.OperatorRequest.ShowConfiguration;
@@ -230,6 +231,7 @@ final class CommandTable {
     onLeader(
         AgentToolHandler.VERB, ADMINISTER, AgentToolRequests::check, all -> all.agentTools::handle);
 
+    onReceiver(ShowActivity.VERB, READ, all -> all.activity::show);
     onReceiver(ListRecordings.VERB, READ, all -> all.recordings::list);
     onReceiver(ShowRecording.VERB, OPERATE, all -> all.recordings::show);
     onReceiver(ShowRecording.MASKED_VERB, READ, all -> all.recordings::showMasked);

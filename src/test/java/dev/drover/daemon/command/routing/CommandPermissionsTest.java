@@ -32,7 +32,7 @@ class CommandPermissionsTest {
       """
       read: status why events config-show config-show-masked config-index attribute-show attribute-list
       read: agent-list agent-metadata
-      read: recording-list recording-show recording-show-masked recording-rules
+      read: recording-list recording-show recording-show-masked recording-rules activity-show
       operate: config-plan config-plan-without config-apply config-apply-states amend amend-for
       operate: config-index-confirmed config-verify state-show locate clear cleanup attribute-set fence-test
       administer: fence-confirm node-stop ticket-set ticket-plan policy-plan policy-apply state-export agent

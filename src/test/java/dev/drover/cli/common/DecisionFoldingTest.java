@@ -1,22 +1,18 @@
-package dev.drover.cli.console;
+package dev.drover.cli.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
-import dev.drover.cli.common.DecisionFolding;
 import dev.drover.cli.common.DecisionFolding.Series;
-import dev.drover.format.yaml.ProblemCollector;
-import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.recording.Decider;
 import dev.drover.recording.RecordingSummary;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class DecisionHistoryTest {
+class DecisionFoldingTest {
   private static RecordingSummary decision(int second, String... changes) {
     return new RecordingSummary(
         "n1",
@@ -73,21 +69,5 @@ class DecisionHistoryTest {
             entry(all.get(247), series(246, 0, 2470)));
     assertThat(counts.get(all.get(247)).describe())
         .isEqualTo("planned 246 times from 2026-01-31T03:00:00.000Z to 2026-01-31T03:41:10.000Z");
-  }
-
-  @Test
-  void namesInstancesAsTheTimelineDoes() throws Exception {
-    String status =
-        """
-        {"status": {"resources": [
-          {"name": "db-clone", "members": [{"name": "db:1", "activeOn": {"n1": "promoted"}}]},
-          {"name": "ip-clone", "members": [{"name": "ip:1", "activeOn": {"n1": "started"}, "flags": ["unique"]}]}]}}
-        """;
-
-    assertThat(
-            DecisionHistory.readPlacement(
-                    YamlTreeReader.parse(status, new ProblemCollector("status")))
-                .services())
-        .containsExactly(entry("n1", Map.of("db", "Promoted", "ip:1", "Started")));
   }
 }

@@ -1,0 +1,70 @@
+package dev.drover.controller;
+
+import dev.drover.controller.dispatch.EventLine;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.TimedWaits.Wait;
+import dev.drover.state.EventFact;
+import dev.drover.state.EventFact.Kind;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds an event for each wait that a rule begins. A decision that only waits has no actions, so no
+ * recording tells of it.
+ */
+final class WaitAnnouncer {
+  /** The name of a rule takes a second decision, which is too slow in a larger cluster. */
+  private static final int MAX_PRIMITIVES = 500;
+
+  /** A rule for all resources must not displace the other events. */
+  private static final int MAX_UNANNOUNCED = 20;
+
+  private record NewWait(Wait timedWait, Decision decision, Instant since) {}
+
+  private final List<NewWait> unannounced = new ArrayList<>();
+  private List<Wait> known = List.of();
+
+  void decisionMade(Decision decision, Instant now) {
+    List<Wait> waits = decision.executionPolicy().timedWaits().waits();
+    for (Wait wait : waits) {
+      if (unannounced.size() < MAX_UNANNOUNCED && known.stream().noneMatch(wait::isContinuedBy)) {
+        unannounced.add(new NewWait(wait, decision, now));
+      }
+    }
+    known = waits;
+  }
+
+  /** Adds the events. No action may be waiting, because this takes a second decision. */
+  void announce(Consumer<EventLine> events) {
+    unannounced.forEach(wait -> events.accept(describe(wait)));
+    unannounced.clear();
+  }
+
+  private static EventLine describe(NewWait found) {
+    Wait wait = found.timedWait;
+    boolean isBan = wait.node() != null;
+    String subject =
+        isBan
+            ? "%s on %s: banned ".formatted(wait.resource(), wait.node())
+            : wait.resource() + ": waits ";
+    return EventLine.info(subject + wait.describe(wait.until().toString(), findRule(found)))
+        .with(
+            EventFact.ofService(isBan ? Kind.BAN : Kind.WAIT, wait.node(), wait.resource())
+                .withTimes(found.since.toEpochMilli(), wait.until().toEpochMilli()));
+  }
+
+  private static @Nullable String findRule(NewWait found) {
+    if (found.decision.placements().size() > MAX_PRIMITIVES) {
+      return null;
+    }
+    try {
+      return found.decision.explanation().findWaitRule(found.timedWait).orElse(null);
+    } catch (RuntimeException | StackOverflowError unexplainable) {
+      // The wait applies all the same.
+      return null;
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package dev.drover.daemon.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.drover.format.InputException;
+import dev.drover.format.report.JsonObjectWriter;
+import dev.drover.levels.TestLevel;
+import dev.drover.protocol.ClusterActivity;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest.ShowActivity;
+import dev.drover.recording.RecordingFormat;
+import dev.drover.simulator.page.ClusterTimeline;
+import dev.drover.simulator.page.DecisionLookup;
+import dev.drover.simulator.page.TimelineSelection;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Tests that the timeline of a random story has the actions, order and outages that its machines
+ * have recorded. {@code -Ddrover.seeds=N} draws more stories.
+ */
+@Tag(TestLevel.SWEEPS)
+class TimelineMatchesMachinesTest {
+  static LongStream seeds() {
+    return LongStream.rangeClosed(1, Long.getLong("drover.seeds", 30));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void timelineHasWhatTheMachinesDid(long seed) throws IOException, InputException {
+    Story drawn = StoryGenerator.generate(seed);
+    // The judge compares times, which a clock that is wrong by a day would spoil.
+    List<Step> steps =
+        drawn.steps().stream().filter(step -> step.kind() != Step.Kind.JUMP_CLOCK).toList();
+    List<String> trace = new ArrayList<>();
+    try (SimulatedCluster cluster = new SimulatedCluster(drawn.setup(), trace::add)) {
+      MachineRecord machines = new MachineRecord(cluster);
+      cluster.play(steps, StoryGenerator.LENGTH);
+      ClusterTimeline timeline =
+          new ClusterTimeline(fetchActivity(cluster), TimelineSelection.ALL, DecisionLookup.NONE);
+      String data = JsonObjectWriter.toJsonLine(json -> timeline.write(json, List.of()));
+      TimelineJudge judge =
+          new TimelineJudge(
+              drawn.setup(),
+              machines,
+              new ObjectMapper().readTree(data),
+              cluster.startTime.toEpochMilli());
+      java.nio.file.Files.writeString(java.nio.file.Path.of("/tmp/w/timeline/seed" + seed + ".txt"), "matched " + judge.matchedActions + " unknown " + 100 * judge.unknownSamples / judge.samples + "%\n" + String.join("\n", judge.differences) + "\n=====\n" + new Story(drawn.setup(), steps) + timeline.toText() + data + String.join("\n", trace)); // SCRATCH
+      assertThat(judge.differences).as("%s", new Story(drawn.setup(), steps)).isEmpty();
+      assertThat(judge.matchedActions).isPositive();
+      assertThat(judge.unknownSamples).as("unknown").isLessThan(judge.samples / 2);
+    }
+  }
+
+  /** Asks all members, as {@code drover history} does. */
+  private static ClusterActivity fetchActivity(SimulatedCluster cluster)
+      throws IOException, InputException {
+    List<CommandResponse> responses = new ArrayList<>();
+    for (String member : cluster.setup.memberNames()) {
+      cluster.operator.send(member, ShowActivity.VERB, Map.of(), responses::add);
+    }
+    cluster.time.runFor(Duration.ofSeconds(1));
+    List<ClusterActivity> answers = new ArrayList<>();
+    for (CommandResponse response : responses) {
+      if (response.succeeded()) {
+        answers.add(RecordingFormat.decodeBase64(response.text(), "events", ClusterActivity.class));
+      }
+    }
+    return answers.stream().max(ClusterActivity.BY_KNOWLEDGE).orElseThrow();
+  }
+}

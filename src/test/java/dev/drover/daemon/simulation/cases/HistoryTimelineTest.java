@@ -1,0 +1,199 @@
+package dev.drover.daemon.simulation.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.daemon.simulation.CommandCluster;
+import dev.drover.daemon.simulation.Setup;
+import dev.drover.daemon.simulation.SimulatedMachine;
+import dev.drover.format.TextArchive;
+import dev.drover.recording.ActivityFile;
+import dev.drover.transport.peer.OperatorRole;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests {@code drover history --timeline} with simulated daemons. */
+class HistoryTimelineTest {
+  private static final String WAIT_RULE =
+      """
+      import dev.drover.model.fact.*;
+
+      rule "Web waits after fencing"
+      when
+        LastFencing($time : time)
+      then
+        insertLogical(new StartNotBefore("web", $time + 40, "the last fencing"));
+      end
+      """;
+
+  @TempDir private Path folder;
+  private CommandCluster cluster;
+
+  /** Starts a cluster in which web runs on n1. */
+  private void start(int members) throws Exception {
+    Setup setup = Setup.of(members, 0, Setup.Feature.RECORDINGS, Setup.Feature.FENCING_OFF);
+    cluster = CommandCluster.withSimulatedAgents(setup, folder);
+    cluster.start();
+    String file = setup.configuration().replaceFirst("(locate: web, on:) \\w+", "$1 n1");
+    run("config apply --force " + Files.writeString(folder.resolve("cluster.yaml"), file));
+    awaitWebOn("n1");
+    pause(90);
+  }
+
+  @AfterEach
+  void closeCluster() {
+    cluster.close();
+  }
+
+  private String run(String command) {
+    return runAs("ann", 0, command);
+  }
+
+  /** Returns the output without its alignment. */
+  private String runAs(String operator, int exitCode, String command) {
+    String output = cluster.run(operator, List.of(command.split(" ")));
+    assertThat(output).startsWith(exitCode + "\n");
+    System.out.println("$ " + command + "\n" + (output.length() > 9000 ? "" : output)); // SCRATCH
+    return output.replaceAll(" +", " ");
+  }
+
+  private SimulatedMachine machine(String node) {
+    return cluster.simulation().machine(node);
+  }
+
+  private void pause(int seconds) throws IOException {
+    cluster.access().timer().pause(Duration.ofSeconds(seconds));
+  }
+
+  private void awaitWebOn(String node) throws IOException {
+    cluster.waitUntil("web runs on " + node, () -> machine(node).services.runs("web"));
+  }
+
+  /** Cuts the power of n1, and returns for how long web is down. */
+  private Duration failOver() throws IOException {
+    Instant failure = cluster.now();
+    machine("n1").powerOff();
+    awaitWebOn("n2");
+    Duration down = Duration.between(failure, cluster.now());
+    pause(5);
+    return down;
+  }
+
+  @Test
+  void failoverOfAPairHasItsOrderReasonsAndDowntime() throws Exception {
+    start(2);
+    Duration down = failOver();
+
+    String timeline = run("history --timeline");
+
+    assertThat(timeline)
+        .containsSubsequence("start web n1", "web: unknown n1", "fence n1 n2-", "start web n2 n2-")
+        .contains("did not answer", "it moves from n1, because n1 was fenced")
+        .doesNotContain("no longer part of the cluster", "monitor");
+    Matcher downtime = Pattern.compile("Downtime: web (\\d+) to (\\d+) s\n").matcher(timeline);
+    assertThat(downtime.find()).as(timeline).isTrue();
+    assertThat(Long.parseLong(downtime.group(1))).isLessThanOrEqualTo(down.toSeconds());
+    assertThat(Long.parseLong(downtime.group(2))).isBetween(down.toSeconds(), down.toSeconds() + 2);
+    cluster.addOperator("rita", OperatorRole.READ);
+    assertThat(runAs("rita", 0, "history --timeline")).contains("because n1 was fenced");
+  }
+
+  @Test
+  void periodAndNamesSelectWhatIsShown() throws Exception {
+    start(2);
+    Instant before = cluster.now();
+    pause(10);
+    run("node standby n1");
+    awaitWebOn("n2");
+    pause(5);
+
+    assertThat(run("history --timeline n2")).contains("start web n2").doesNotContain("stop web");
+    assertThat(run("history --timeline --since " + before))
+        .containsSubsequence("stop web n1", "start web n2")
+        .doesNotContain("start web n1");
+    assertThat(run("history --timeline --until " + before))
+        .contains("start web n1", "Downtime: web 0 s\n")
+        .doesNotContain("stop web");
+    assertThat(run("history --until " + before)).doesNotContain("move web");
+    assertThat(run("history --timeline wep")).contains("no node or service `wep`");
+    assertThat(runAs("ann", 64, "history --timeline --output-as=json")).contains("hint:");
+    assertThat(runAs("ann", 64, "history --since 1h --until 2h")).contains("`--since`");
+  }
+
+  @Test
+  void cleanupIsNoOutageButALostQuorumIs() throws Exception {
+    start(3);
+    Instant before = cluster.now();
+    run("resource cleanup web");
+    pause(20);
+    assertThat(run("history --timeline --since " + before))
+        .contains("Downtime: web 0 s\n")
+        .doesNotContain("start web", "unknown");
+
+    machine("n2").powerOff();
+    machine("n3").powerOff();
+    cluster.waitUntil("web has stopped", () -> !machine("n1").services.runs("web"));
+    pause(30);
+    assertThat(run("history --timeline"))
+        .contains("has no leader", "web: unknown n1 until the end", "(still unknown)");
+
+    machine("n2").reset();
+    machine("n3").reset();
+    awaitWebOn("n1");
+    pause(5);
+    assertThat(run("history --timeline --since " + before))
+        .containsSubsequence("stop web n1 n1-", "joined the cluster", "start web n1")
+        .containsPattern("Downtime: web [3-9]\\d s\n");
+  }
+
+  @Test
+  void waitOfARuleIsListedWithTheRuleAndItsReason() throws Exception {
+    start(2);
+    Path policy = Files.createDirectories(folder.resolve("policy/5-act")).getParent();
+    Files.writeString(policy.resolve("policy.yaml"), "");
+    Files.writeString(policy.resolve("5-act/wait.drl"), WAIT_RULE);
+    run("policy apply --force " + policy);
+    failOver();
+
+    assertThat(run("history --timeline"))
+        .containsSubsequence(
+            "fence n1",
+            "web waits",
+            "because of the rule \"Web waits after fencing\" (the last fencing)",
+            "start web n2");
+  }
+
+  @Test
+  void reportHasTheSameTimelineAndOneOfTheLastReleaseOpens() throws Exception {
+    start(2);
+    failOver();
+    Path report = folder.resolve("report.tar.gz");
+    run("cluster report " + report);
+
+    assertThat(run("history --timeline --from " + report).lines())
+        .filteredOn(line -> line.matches("\\d\\d:.*|Downtime.*"))
+        .isNotEmpty()
+        .isSubsetOf(run("history --timeline").lines().toList());
+    assertThat(run("history --output-as=html --from " + report))
+        .contains("<!doctype html>", "n1 has to be fenced, because it does not answer")
+        .doesNotContain(Setup.PASSWORD);
+    Files.writeString(Path.of("/tmp/w/timeline/page.html"), cluster.run("ann", List.of("history", "--output-as=html")).substring(2).replaceAll("(?s)</html>.*", "</html>")); // SCRATCH
+
+    Map<String, String> texts = new TreeMap<>(TextArchive.read(report));
+    assertThat(texts.keySet().removeIf(name -> name.endsWith(ActivityFile.NAME))).isTrue();
+    Path older = folder.resolve("older.tar.gz");
+    TextArchive.write(older, "report", texts, cluster.now());
+    assertThat(run("history --timeline --from " + older))
+        .contains("What ran where is unknown", "web on n2: start succeeded", "Downtime: unknown");
+  }
+}
