@@ -45,15 +45,14 @@ final class WaitAnnouncer {
 
   private static EventLine describe(NewWait found) {
     Wait wait = found.timedWait;
-    boolean isBan = wait.node() != null;
     String subject =
-        isBan
+        wait.node() != null
             ? "%s on %s: banned ".formatted(wait.resource(), wait.node())
             : wait.resource() + ": waits ";
     return EventLine.info(subject + wait.describe(wait.until().toString(), findRule(found)))
         .with(
-            EventFact.ofService(isBan ? Kind.BAN : Kind.WAIT, wait.node(), wait.resource())
-                .withTimes(found.since.toEpochMilli(), wait.until().toEpochMilli()));
+            EventFact.ofService(Kind.WAIT, wait.node(), wait.resource())
+                .withTimes(found.since.toEpochMilli(), null));
   }
 
   private static @Nullable String findRule(NewWait found) {

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param condition what the result of an operation shows
  * @param from when an operation or a wait began. For a monitor, when the service was last known to
  *     be as before. For a node, the last contact with it before its silence
- * @param to when an operation ended on its node, or when a wait ends
+ * @param to when an operation ended on its node
+ * @param intervalMs that of a recurring monitor; otherwise 0
  */
 public record EventFact(
     Kind kind,
@@ -23,7 +24,8 @@ public record EventFact(
     @Nullable String decision,
     @Nullable ServiceCondition condition,
     @Nullable Long from,
-    @Nullable Long to) {
+    @Nullable Long to,
+    long intervalMs) {
   /** The fact of an event that changes no node and no service. */
   public static final EventFact NONE = ofNode(Kind.OTHER, null);
 
@@ -47,10 +49,8 @@ public record EventFact(
     REJOINED,
     DAEMON_STARTED,
     BOOTED,
-    /** A service may not start yet. */
-    WAIT,
-    /** A service may not run on a node for some time. */
-    BAN;
+    /** A service may not start yet, or may not run on a node for some time. */
+    WAIT;
 
     /** Returns whether the node may have been silent before such an event. */
     public boolean followsSilence() {
@@ -62,22 +62,24 @@ public record EventFact(
   }
 
   public static EventFact ofNode(Kind kind, @Nullable String node) {
-    return new EventFact(kind, node, null, null, null, null, null, null);
+    return new EventFact(kind, node, null, null, null, null, null, null, 0);
   }
 
   public static EventFact ofService(Kind kind, @Nullable String node, @Nullable String service) {
-    return new EventFact(kind, node, service, null, null, null, null, null);
+    return new EventFact(kind, node, service, null, null, null, null, null, 0);
   }
 
   public EventFact withDecision(@Nullable String mark) {
-    return new EventFact(kind, node, service, task, mark, condition, from, to);
+    return new EventFact(kind, node, service, task, mark, condition, from, to, intervalMs);
   }
 
-  public EventFact withTask(TaskName newTask, @Nullable ServiceCondition newCondition) {
-    return new EventFact(kind, node, service, newTask, decision, newCondition, from, to);
+  public EventFact withOperation(
+      TaskName newTask, long newIntervalMs, @Nullable ServiceCondition newCondition) {
+    return new EventFact(
+        kind, node, service, newTask, decision, newCondition, from, to, newIntervalMs);
   }
 
   public EventFact withTimes(@Nullable Long newFrom, @Nullable Long newTo) {
-    return new EventFact(kind, node, service, task, decision, condition, newFrom, newTo);
+    return new EventFact(kind, node, service, task, decision, condition, newFrom, newTo, intervalMs);
   }
 }

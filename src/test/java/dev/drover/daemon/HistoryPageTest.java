@@ -30,7 +30,8 @@ import picocli.CommandLine.Model.CommandSpec;
 class HistoryPageTest {
   private static final String CONFIGURATION =
       TestScripts.THREE_NODE_CONFIGURATION.replace("1s}", "1s}\n    parameters: {slow: 0.5}")
-          + "  - {locate: web, on: b, score: 20}\n";
+          + "  - {locate: web, on: b, score: 20}\n"
+          + "defaults: {resource: {resource-stickiness: 100}}\n";
 
   /** The service cannot start on c. */
   private static final String AGENT =
@@ -84,7 +85,7 @@ class HistoryPageTest {
     all.add("--site=" + site);
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text, true);
-    Drover.run(out, new PrintWriter(new StringWriter()), all.toArray(String[]::new));
+    Drover.run(out, out, all.toArray(String[]::new));
     System.out.println("$ " + all + "\n" + text); // SCRATCH
     return text.toString();
   }

@@ -47,7 +47,7 @@ public final class EventFacts {
     return agent != null && agent.isFenceDevice()
         ? EventFact.ofService(Kind.ROUTINE, operation.node(), entry.resource())
         : EventFact.ofService(kind, operation.node(), entry.resource())
-            .withTask(taskOf(entry), condition);
+            .withOperation(taskOf(entry), entry.intervalMs(), condition);
   }
 
   private static TaskName taskOf(HistoryEntry entry) {

@@ -88,7 +88,7 @@ public final class ClusterTimeline {
   }
 
   private boolean isSelected(Occurrence occurrence, Set<String> drawnNodes) {
-    if (occurrence.to() < from || occurrence.to() > to || occurrence.text().isEmpty()) {
+    if (occurrence.to() < from || occurrence.to() > to) {
       return false;
     }
     String resource = occurrence.resource();
@@ -125,22 +125,23 @@ public final class ClusterTimeline {
     long began = entry.mark() == null ? decision.time() : occurrence.from();
     return occurrence
         .withBeginning(Math.min(began, occurrence.from()))
-        .withReason(join(decision.reason(), occurrence.reason()))
+        .withReason(findReason(decision.reason(), occurrence))
         .withRecorded(decision);
   }
 
-  private static @Nullable String join(@Nullable String reason, @Nullable String result) {
-    if (reason == null || result == null) {
-      return reason == null ? result : reason;
+  /** The text of the event follows the decision's reason only if it tells how an action failed. */
+  private static @Nullable String findReason(@Nullable String decided, Occurrence occurrence) {
+    if (decided == null) {
+      return occurrence.reason();
     }
-    return reason + "; " + result;
+    return occurrence.failed() ? decided + "; " + occurrence.reason() : decided;
   }
 
   private List<String> findNotes(ClusterActivity activity) {
     List<String> notes = new ArrayList<>(rows.describeOmission());
     boolean isEmpty = from == to && from < cluster.start();
     if (cluster.knownSince > cluster.end) {
-      notes.add("What ran where is unknown, because the events of release 0.7.0 do not say it.");
+      notes.add("What ran where is unknown: the events that tell it are deleted, or are of release 0.7.0.");
     } else if (isEmpty || (cluster.knownSince > from && !beginsWithCluster(activity))) {
       notes.add(
           "What ran where is known only from %s on, and so is the downtime: earlier events are deleted, or are of release 0.7.0."

@@ -70,8 +70,13 @@ final class ObservedCluster {
     return first;
   }
 
-  /** Returns when the first event was recorded. */
+  /** Returns when the events begin. A report has no texts of those before its period. */
   long start() {
+    for (int i = times.length - 1; i >= 0; i--) {
+      if (events.get(i).text().isEmpty()) {
+        return times[i] + 1;
+      }
+    }
     return times.length == 0 ? end : times[0];
   }
 
@@ -110,7 +115,7 @@ final class ObservedCluster {
         node(name).wasOff(fact.from(), times[position], "the fencing of " + name);
         node(name).fencingEnded(fact, events.get(position), times[position]);
       }
-      case OTHER, ROUTINE, WAIT, BAN -> list(position, fact);
+      case OTHER, ROUTINE, WAIT -> list(position, fact);
       default -> {
         list(position, fact);
         readMembership(position, fact, node(name));
@@ -185,20 +190,12 @@ final class ObservedCluster {
 
   private void list(int position, EventFact fact) {
     Event event = events.get(position);
-    long time = times[position];
-    Occurrence occurrence;
-    if (fact.kind() == Kind.WAIT || fact.kind() == Kind.BAN) {
-      long from = Math.min(time, Objects.requireNonNullElse(fact.from(), time));
-      String text = WaitPeriod.describe(String.valueOf(fact.service()), fact.kind() == Kind.BAN);
-      occurrence =
-          ObservedEntry.describe(OccurrenceKind.WAIT, from, from, fact.node(), fact.service(), text)
-              .withReason(event.text());
-    } else {
-      occurrence =
-          ObservedEntry.describe(
-                  OccurrenceKind.EVENT, time, time, fact.node(), fact.service(), event.text())
-              .withOutcome(false, fact.kind() == Kind.ROUTINE && !event.problem());
-    }
+    Long began = fact.kind() == Kind.WAIT ? fact.from() : null;
+    long time = began == null ? times[position] : Math.min(began, times[position]);
+    Occurrence occurrence =
+        ObservedEntry.describe(
+                OccurrenceKind.EVENT, time, time, fact.node(), fact.service(), event.text())
+            .withOutcome(false, fact.kind() == Kind.ROUTINE && !event.problem());
     entries.add(new ObservedEntry(occurrence));
   }
 

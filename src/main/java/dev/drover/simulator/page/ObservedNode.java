@@ -109,8 +109,7 @@ final class ObservedNode {
   /** Handles that the machine has been off since some time after the last contact. */
   void wasOff(@Nullable Long lastContact, long time, String cause) {
     lost(lastContact, time);
-    services.values().forEach(each -> each.track.set(time, ServiceCondition.STOPPED, cause));
-    services.values().forEach(each -> each.confirm(time));
+    services.values().forEach(each -> each.wasOff(time, cause));
     track.set(time, State.OFFLINE, cause);
   }
 
@@ -125,7 +124,7 @@ final class ObservedNode {
   void daemonStarted(@Nullable Long lastContact, long time) {
     long since = findSilence(lastContact, time);
     for (ObservedService service : services.values()) {
-      service.confirm(since);
+      service.daemonStarted(since);
       service.abandonRequests(time, describeSilence());
     }
     joined(time);

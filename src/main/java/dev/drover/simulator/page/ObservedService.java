@@ -9,6 +9,7 @@ import dev.drover.state.EventFact;
 import dev.drover.state.ServiceCondition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class ObservedService {
   /** A monitor waits for other operations, so one that ends this much later has found none. */
   private static final long OVERTAKING_MS = 1000;
+
+  private static final String LAST_CHECK = "the last check before a change";
 
   private record Request(TaskName task, long time, @Nullable String mark) {}
 
@@ -32,6 +35,15 @@ final class ObservedService {
 
   /** The last time at which the present state is known to have been true. */
   private long confirmedAt;
+
+  /** When an earlier daemon was last known to run the monitors. */
+  private long monitoredUntil;
+
+  /** Whether a new daemon has not looked at the service yet. The results of the last may be lost. */
+  private boolean isUnchecked;
+
+  /** That of the latest recurring monitor; 0 if none is known. */
+  private long intervalMs;
 
   ObservedService(
       String node,
@@ -74,14 +86,18 @@ final class ObservedService {
     ServiceCondition before = track.state();
     ServiceCondition found = Objects.requireNonNullElse(fact.condition(), before);
     String text = OccurrenceFactory.describeTask(task, name);
+    if (task == Task.MONITOR || task == Task.CANCEL) {
+      intervalMs = task == Task.MONITOR ? fact.intervalMs() : 0;
+    }
     if (found != before) {
       Long from = fact.from();
-      long lastKnown = from == null ? confirmedAt : time - (reported - from);
+      long lastKnown = from == null ? findLastConfirmation() : time - (reported - from);
       track.set(
-          Math.min(time, lastKnown), ServiceCondition.UNKNOWN, "the last check before a change");
+          Math.min(time, lastKnown), ServiceCondition.UNKNOWN, LAST_CHECK);
       track.set(time, found, text);
     }
     if (fact.condition() != null) {
+      isUnchecked = false;
       confirmedAt = time;
       requests.removeIf(request -> request.time < time - OVERTAKING_MS);
     }
@@ -89,12 +105,18 @@ final class ObservedService {
         event.problem()
             || (found != before
                 && (before != ServiceCondition.UNKNOWN || found != ServiceCondition.STOPPED));
+    String finding = isNews ? found.name().toLowerCase(Locale.ROOT) : null;
     entries.accept(
         new ObservedEntry(
-            describe(task, new Interval(time, time), event.problem() ? "failed" : null)
+            describe(task, new Interval(time, time), event.problem() ? "failed" : finding)
                 .withOutcome(event.problem(), !isNews)
-                .withReason(isNews ? event.text() : null)));
+                .withReason(event.problem() ? event.text() : null)));
     return time;
+  }
+
+  private long findLastConfirmation() {
+    boolean wasMonitored = intervalMs > 0 && track.state().runs();
+    return wasMonitored ? Math.max(confirmedAt, monitoredUntil - intervalMs) : confirmedAt;
   }
 
   private long changed(TaskName task, EventFact fact, Event event, long recorded) {
@@ -109,6 +131,10 @@ final class ObservedService {
     }
     Occurrence occurrence = describe(task, ran, outcome).withOutcome(event.problem(), false);
     if (after != null) {
+      if (isUnchecked) {
+        becameUnknown(Math.min(ran.from, findLastConfirmation()), LAST_CHECK);
+        isUnchecked = false;
+      }
       boolean isOutcomeKnown = after != ServiceCondition.UNKNOWN;
       track.set(ran.from, isOutcomeKnown ? track.state().during(task) : after, occurrence.text());
       track.set(ran.to, after, occurrence.text());
@@ -154,9 +180,16 @@ final class ObservedService {
     return new Interval(end - duration, end);
   }
 
-  /** Notes that the state was still true at a time. */
-  void confirm(long time) {
-    confirmedAt = Math.max(confirmedAt, time);
+  /** Handles that the machine was off at a time. */
+  void wasOff(long time, String cause) {
+    track.set(time, ServiceCondition.STOPPED, cause);
+    confirmedAt = time;
+  }
+
+  /** Handles a new daemon. The earlier one would have reported a change until its last contact. */
+  void daemonStarted(long lastContact) {
+    isUnchecked = true;
+    monitoredUntil = lastContact;
   }
 
   /** Handles that nothing is known about an active service from a time on. */

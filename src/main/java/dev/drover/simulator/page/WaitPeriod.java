@@ -57,7 +57,7 @@ record WaitPeriod(
     return new WaitPeriod(
         wait.resource(),
         wait.node(),
-        describe(wait.resource(), wait.node() != null),
+        wait.resource() + (wait.node() == null ? " waits" : " is banned"),
         wait.describe(ElapsedTime.format(start, wait.until()), rule),
         round.time(),
         findEnd(step, round, later -> waitsOf(later).stream().anyMatch(wait::isContinuedBy)));
@@ -88,7 +88,7 @@ record WaitPeriod(
     return new WaitPeriod(
         wait.resource(),
         wait.node(),
-        describe(wait.resource(), false),
+        wait.resource() + " waits",
         reason,
         round.time(),
         findEnd(step, round, continues));
@@ -116,11 +116,6 @@ record WaitPeriod(
     return one.resource().equals(other.resource())
         && one.node().equals(other.node())
         && Objects.equals(one.awaitedTime(), other.awaitedTime());
-  }
-
-  /** Returns what a timeline lists for a wait. */
-  static String describe(String resource, boolean isBan) {
-    return resource + (isBan ? " is banned" : " waits");
   }
 
   private static String explain(HandoverWait handover, Instant awaited, Instant start) {

@@ -20,7 +20,8 @@ final class MachineRecord {
   /** The states of a machine. */
   enum Machine {
     OFF,
-    /** It has power, but its daemon is missing or stands still. */
+    WITHOUT_DAEMON,
+    /** Its daemon stands still. */
     STALLED,
     WORKING
   }
@@ -38,13 +39,19 @@ final class MachineRecord {
   private void observe(SimulatedCluster cluster) {
     long now = cluster.time.millis();
     for (SimulatedMachine machine : cluster.machines()) {
-      Machine powered =
-          machine.isRunning() && !machine.cannotWork() ? Machine.WORKING : Machine.STALLED;
-      note(machines, machine.name, now, machine.isOn() ? powered : Machine.OFF);
+      note(machines, machine.name, now, stateOf(machine));
       for (String service : cluster.setup.services()) {
         note(services, List.of(machine.name, service), now, machine.services.state(service));
       }
     }
+  }
+
+  private static Machine stateOf(SimulatedMachine machine) {
+    DaemonProcess process = machine.process();
+    if (process == null || process.daemon == null) {
+      return machine.isOn() ? Machine.WITHOUT_DAEMON : Machine.OFF;
+    }
+    return machine.isRunning() && !machine.cannotWork() ? Machine.WORKING : Machine.STALLED;
   }
 
   private static <K, V> void note(Map<K, NavigableMap<Long, V>> all, K key, long now, V value) {
@@ -66,6 +73,11 @@ final class MachineRecord {
   /** Returns whether a machine had a state at any time of a period. */
   boolean was(String node, Machine state, long from, long to) {
     return between(machines.get(node), from, to).anyMatch(state::equals);
+  }
+
+  /** Returns whether no daemon could see what happened on a machine at some time of a period. */
+  boolean wasUnwatched(String node, long from, long to) {
+    return was(node, Machine.STALLED, from, to) || was(node, Machine.WITHOUT_DAEMON, from, to);
   }
 
   private static <V> Stream<V> between(NavigableMap<Long, V> changes, long from, long to) {

@@ -130,13 +130,13 @@ final class TimelineJudge {
         .filter(call -> claimed.to() >= call.to() - TOLERANCE_MILLIS)
         .filter(call ->
             claimed.to() <= call.to() + (isLate(call) ? MAX_STALL_MILLIS : TOLERANCE_MILLIS))
-        .findFirst()
+        .min(Comparator.comparingLong(call -> Math.abs(claimed.to() - call.to())))
         .orElse(null);
   }
 
   /** A daemon that stands still sees the end of an agent only when it continues. */
   private boolean isLate(Call call) {
-    return machines.was(call.node(), Machine.STALLED, call.to(), call.to() + TOLERANCE_MILLIS);
+    return machines.wasUnwatched(call.node(), call.to(), call.to() + TOLERANCE_MILLIS);
   }
 
   private void judgeFencings() {
@@ -180,7 +180,7 @@ final class TimelineJudge {
     }
     firstMistakes.forEach(
         (node, mistake) -> differences.add("%s on %s is drawn %s".formatted(service, node, mistake)));
-    if (!setup.isCloned(service)) {
+    if (hasServed && !setup.isCloned(service)) {
       judgeDowntime(service, down, excused + 1000);
     }
   }
@@ -201,7 +201,7 @@ final class TimelineJudge {
   private boolean isExcused(String state, String node, String service, long time) {
     long early = time - TOLERANCE_MILLIS;
     long late = time + TOLERANCE_MILLIS;
-    boolean isChanging = state.equals("starting") || state.equals("stopping");
+    boolean isChanging = Set.of("starting", "stopping", "unpromoted").contains(state);
     return machines.statesOf(node, service, early, late).anyMatch(real -> fits(state, real))
         || (isChanging && isAgentRunning(node, service, early, late))
         || (!state.equals(STOPPED) && endsUnseen(node, service, time));
@@ -209,19 +209,21 @@ final class TimelineJudge {
 
   /** An agent may exit long after its effect, and a daemon that stands still sees that later. */
   private boolean isAgentRunning(String node, String service, long early, long late) {
-    return machines.was(node, Machine.STALLED, early, late)
+    return machines.wasUnwatched(node, early, late)
         || callsOf(node, service).stream().anyMatch(call -> call.from() <= late && call.to() >= early);
   }
 
-  /** Returns whether a service is dead, and is changed again before any monitor looks at it. */
+  /** Returns whether a service is dead, and no daemon learns that in time from a monitor. */
   private boolean endsUnseen(String node, String service, long time) {
     NavigableMap<Long, State> changes = machines.changesOf(node, service);
     Map.Entry<Long, State> death = changes.floorEntry(time);
     long end = changes.higherKey(time) == null ? to : changes.higherKey(time);
+    boolean isSeen =
+        callsOf(node, service).stream()
+            .filter(call -> call.task().equals("monitor"))
+            .anyMatch(call -> call.from() >= death.getKey() && call.to() <= end);
     return death.getValue() == State.DEAD
-        && callsOf(node, service).stream()
-            .noneMatch(call ->
-                call.task().equals("monitor") && call.from() >= death.getKey() && call.to() <= end);
+        && (!isSeen || machines.was(node, Machine.STALLED, death.getKey(), end));
   }
 
   private List<Call> callsOf(String node, String service) {
@@ -234,7 +236,11 @@ final class TimelineJudge {
     String line = timeline.get("downtime").asText();
     boolean isRenamed = line.contains(service + ClusterFile.RENAMED);
     Matcher printed = Pattern.compile("(?:^| )" + service + " (?:(\\d+) to )?(\\d+) s").matcher(line);
-    if (isRenamed || !printed.find()) {
+    if (isRenamed) {
+      return;
+    }
+    if (!printed.find()) {
+      differences.add("%s has run, but the timeline says `%s`".formatted(service, line));
       return;
     }
     long most = 1000 * Long.parseLong(printed.group(2));

@@ -38,10 +38,10 @@ class ClusterTimelineTest {
   /** Adds a request and its result, whose times come from a clock that is wrong by an offset. */
   private void operate(Task task, String node, int from, int to, Long offset) {
     EventFact request = EventFact.ofService(Kind.OPERATION_REQUESTED, node, "web");
-    add(from, "requested", request.withTask(task, null).withTimes(at(from), null));
+    add(from, "requested", request.withOperation(task, 0, null).withTimes(at(from), null));
     EventFact result =
         EventFact.ofService(Kind.OPERATION_ENDED, node, "web")
-            .withTask(task, ServiceCondition.goalOf(task));
+            .withOperation(task, 0, ServiceCondition.goalOf(task));
     add(to, "ended", offset == null ? result : result.withTimes(at(from) + offset, at(to) + offset));
   }
 
@@ -128,7 +128,7 @@ class ClusterTimelineTest {
     ClusterActivity recent = activity().since(at(50));
 
     assertThat(new ClusterTimeline(recent, TimelineSelection.ALL, DecisionLookup.NONE).toText())
-        .doesNotContain("first")
-        .endsWith("Downtime: web 52 s\n");
+        .doesNotContain("first", "stop web")
+        .endsWith("Downtime: web 50 s\n");
   }
 }

@@ -63,7 +63,6 @@ class HistoryTimelineTest {
   private String runAs(String operator, int exitCode, String command) {
     String output = cluster.run(operator, List.of(command.split(" ")));
     assertThat(output).startsWith(exitCode + "\n");
-    System.out.println("$ " + command + "\n" + (output.length() > 9000 ? "" : output)); // SCRATCH
     return output.replaceAll(" +", " ");
   }
 
@@ -98,7 +97,7 @@ class HistoryTimelineTest {
 
     assertThat(timeline)
         .containsSubsequence("start web n1", "web: unknown n1", "fence n1 n2-", "start web n2 n2-")
-        .contains("did not answer", "it moves from n1, because n1 was fenced")
+        .contains("n1 does not answer", "because n1 was fenced")
         .doesNotContain("no longer part of the cluster", "monitor");
     Matcher downtime = Pattern.compile("Downtime: web (\\d+) to (\\d+) s\n").matcher(timeline);
     assertThat(downtime.find()).as(timeline).isTrue();
@@ -168,7 +167,7 @@ class HistoryTimelineTest {
     assertThat(run("history --timeline"))
         .containsSubsequence(
             "fence n1",
-            "web waits",
+            "web: waits until",
             "because of the rule \"Web waits after fencing\" (the last fencing)",
             "start web n2");
   }
