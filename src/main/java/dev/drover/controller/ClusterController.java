@@ -464,10 +464,10 @@ public final class ClusterController implements ControlledCluster {
       Kind start = isSameBoot ? Kind.DAEMON_STARTED : Kind.BOOTED;
       current.addEvent(
           EventLine.info(
-              report.node()
-                  + (isNewStart
-                      ? ": joined the cluster (daemon started)"
-                      : ": rejoined the cluster (daemon kept running)"))
+                  report.node()
+                      + (isNewStart
+                          ? ": joined the cluster (daemon started)"
+                          : ": rejoined the cluster (daemon kept running)"))
               .about(report.node(), isNewStart ? start : Kind.REJOINED));
       // the node may reach a fencing device that the other members cannot reach
       operationTracker.endRetryPauses();
@@ -539,7 +539,8 @@ public final class ClusterController implements ControlledCluster {
     operationTracker.removeOperationsOf(node);
     current.addEvent(
         recorded.session() == SessionState.READY && recorded.activeResources().isEmpty()
-            ? EventLine.info(node + ": left (its connection is stopped)").about(node, Kind.SHUT_DOWN)
+            ? EventLine.info(node + ": left (its connection is stopped)")
+                .about(node, Kind.SHUT_DOWN)
             : EventLine.problem(node + ": lost (does not answer)").about(node, Kind.LOST));
     current.edit(status -> status.node(node).markLost());
     planning.requestPlan();
@@ -659,7 +660,7 @@ public final class ClusterController implements ControlledCluster {
     }
     current.addEvent(
         new EventLine(
-            EventLine.fencingFinished(fencing, succeeded, reason), !succeeded, fencing.token())
+                EventLine.fencingFinished(fencing, succeeded, reason), !succeeded, fencing.token())
             .with(EventFacts.ofFencing(succeeded ? Kind.FENCED : Kind.FENCING_FAILED, fencing)));
     if (succeeded && !fencing.action().equals("on")) {
       Action requested = pending.originalAction;
@@ -934,7 +935,8 @@ public final class ClusterController implements ControlledCluster {
       if (result != null) {
         PendingOperation pending = operationTracker.remove(assignment);
         boolean isOutdated = planning.needsPlan() || pending == null || pending.action == null;
-        finishOperation(pending, assignment, ConnectionAgent.toRecord(assignment), result, null, now);
+        finishOperation(
+            pending, assignment, ConnectionAgent.toRecord(assignment), result, null, now);
         connectionAgent.operationEnded(assignment.operation(), result, isOutdated, now);
         if (isOutdated && assignment.operation().entry().task() == Task.STOP) {
           planning.requestPlan();

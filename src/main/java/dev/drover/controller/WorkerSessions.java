@@ -128,7 +128,8 @@ final class WorkerSessions {
     boolean wasInUse = isInUse(guest);
     hasFencedGuest = true;
     operationTracker.removeOperationsOf(guest);
-    current.addEvent(EventLine.info(guest + ": down (its machine has stopped)").about(guest, Kind.OFF));
+    current.addEvent(
+        EventLine.info(guest + ": down (its machine has stopped)").about(guest, Kind.OFF));
     current.edit(status -> {
       NodeDraft draft = status.node(guest);
       FencingEffects.markDown(draft);
@@ -312,7 +313,9 @@ final class WorkerSessions {
       current.edit(status -> status.node(name).markShutDown(node.activeResources()));
       setSession(
           name, recorded, recorded == SessionState.SHUT_DOWN ? recorded : SessionState.ABSENT);
-      current.addEvent(EventLine.info(name + ": shutdown allowed (its connection is stopped)").about(name, Kind.SHUT_DOWN));
+      current.addEvent(
+          EventLine.info(name + ": shutdown allowed (its connection is stopped)")
+              .about(name, Kind.SHUT_DOWN));
       current.messageQueued();
       dispatcher.confirmShutdown(name);
     }

@@ -123,9 +123,10 @@ public final class ReplayedDecisions implements DecisionLookup {
     Map<List<String>, Explained> known = reasons.computeIfAbsent(summary, first -> new HashMap<>());
     Replayed found = known.containsKey(key) && !isForPage ? null : tryReplay(summary);
     if (found != null) {
-      findAction(found.decision, action).ifPresentOrElse(
-          planned -> known.put(key, explain(found, planned)),
-          () -> known.put(key, new Explained(name, null)));
+      findAction(found.decision, action)
+          .ifPresentOrElse(
+              planned -> known.put(key, explain(found, planned)),
+              () -> known.put(key, new Explained(name, null)));
     }
     Explained explained = known.getOrDefault(key, new Explained(name, null));
     return new RecordedDecision(

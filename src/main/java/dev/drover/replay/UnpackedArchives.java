@@ -70,9 +70,9 @@ public final class UnpackedArchives implements AutoCloseable {
             target.endsWith(ActivityFile.NAME) || target.endsWith(ActivityFile.EVENTS_TEXT);
         boolean isCluster =
             target.endsWith(CLUSTER_FILE)
-            || RecordingFolder.isRecording(target)
-            || RecordingFolder.isRules(target)
-            || InputFile.isCib(new ByteArrayInputStream(bytes));
+                || RecordingFolder.isRecording(target)
+                || RecordingFolder.isRules(target)
+                || InputFile.isCib(new ByteArrayInputStream(bytes));
         if (isCluster || hasEvents) {
           Files.createDirectories(Objects.requireNonNull(target.getParent()));
           Files.write(target, bytes);

@@ -80,6 +80,7 @@ public record EventFact(
   }
 
   public EventFact withTimes(@Nullable Long newFrom, @Nullable Long newTo) {
-    return new EventFact(kind, node, service, task, decision, condition, newFrom, newTo, intervalMs);
+    return new EventFact(
+        kind, node, service, task, decision, condition, newFrom, newTo, intervalMs);
   }
 }

@@ -153,15 +153,15 @@ public sealed interface LogEntry {
       int middle = events.size() / 2;
       return List.of(
           new StatusChange(
-              patch, events.subList(0, middle), List.of(), time, problemsIn(0, middle), authors)
+                  patch, events.subList(0, middle), List.of(), time, problemsIn(0, middle), authors)
               .withFacts(factsIn(0, middle)),
           new StatusChange(
-              patch.withoutNodes(),
-              events.subList(middle, events.size()),
-              fencingRecords,
-              time,
-              problemsIn(middle, events.size()),
-              authors)
+                  patch.withoutNodes(),
+                  events.subList(middle, events.size()),
+                  fencingRecords,
+                  time,
+                  problemsIn(middle, events.size()),
+                  authors)
               .withFacts(factsIn(middle, events.size())));
     }
 

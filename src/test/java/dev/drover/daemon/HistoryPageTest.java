@@ -86,7 +86,6 @@ class HistoryPageTest {
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text, true);
     Drover.run(out, out, all.toArray(String[]::new));
-    System.out.println("$ " + all + "\n" + text); // SCRATCH
     return text.toString();
   }
 

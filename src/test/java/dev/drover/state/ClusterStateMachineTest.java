@@ -275,7 +275,8 @@ class ClusterStateMachineTest {
     assertThat(stateMachine.state().configuration().fileDefaults()).isNotNull();
 
     stateMachine.apply(
-        4, new LogEntry.StatusChange(nothing, List.of(), List.of(), 0, List.of(), null, null, null));
+        4,
+        new LogEntry.StatusChange(nothing, List.of(), List.of(), 0, List.of(), null, null, null));
     assertThat(stateMachine.state().configuration().fileDefaults()).isNull();
   }
 

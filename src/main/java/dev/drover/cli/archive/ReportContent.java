@@ -97,7 +97,9 @@ final class ReportContent {
     add(
         texts,
         "history.txt",
-        () -> secrets.maskText(ReportedRecordings.addTo(texts, access, operatorSite, start, secrets)));
+        () ->
+            secrets.maskText(
+                ReportedRecordings.addTo(texts, access, operatorSite, start, secrets)));
     add(texts, "site.yaml", () -> SiteFileWriter.write(SiteFileReader.read(siteFile)));
     add(texts, "journal.txt", () -> secrets.maskText(journal.apply(start)));
 

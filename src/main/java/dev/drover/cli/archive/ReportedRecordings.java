@@ -39,7 +39,11 @@ final class ReportedRecordings {
    * @return the history for people, which also says what is missing
    */
   static String addTo(
-      Map<String, String> texts, ClusterAccess access, SiteConfiguration site, Instant since, Secrets secrets)
+      Map<String, String> texts,
+      ClusterAccess access,
+      SiteConfiguration site,
+      Instant since,
+      Secrets secrets)
       throws IOException {
     try (RecordingClient client = new RecordingClient(access, site, true)) {
       RecordingList list = client.list(since);
@@ -48,7 +52,10 @@ final class ReportedRecordings {
       list.gaps().forEach(gap -> history.append("warning: ").append(gap.text()).append('\n'));
       try {
         ClusterActivity activity = client.readActivity(list.silentMembers());
-        add(texts, ActivityFile.NAME, activity.since(since.toEpochMilli()).mapTexts(secrets::maskText));
+        add(
+            texts,
+            ActivityFile.NAME,
+            activity.since(since.toEpochMilli()).mapTexts(secrets::maskText));
       } catch (IOException missing) {
         history.append("warning: ").append(missing.getMessage()).append('\n');
       }

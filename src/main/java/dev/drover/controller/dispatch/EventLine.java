@@ -76,7 +76,12 @@ public record EventLine(
   public static EventLine operationRequested(
       PlannedOperation operation, @Nullable String reason, LeaderToken decision) {
     return new EventLine(
-        subject(operation) + " requested" + details(reason), false, decision, operation, null, EventFact.NONE);
+        subject(operation) + " requested" + details(reason),
+        false,
+        decision,
+        operation,
+        null,
+        EventFact.NONE);
   }
 
   /** Describes an operation that the safety gate keeps from starting on a node. */

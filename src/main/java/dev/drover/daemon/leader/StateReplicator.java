@@ -139,12 +139,12 @@ public final class StateReplicator {
     eventLines.forEach(line -> authors.compute(line.text(), (text, former) -> line.author()));
     var change =
         new LogEntry.StatusChange(
-            patch,
-            eventTexts,
-            List.copyOf(fencingRecords),
-            at,
-            problems,
-            authors.isEmpty() ? null : authors)
+                patch,
+                eventTexts,
+                List.copyOf(fencingRecords),
+                at,
+                problems,
+                authors.isEmpty() ? null : authors)
             .withFacts(eventLines.stream().map(EventLine::fact).toList());
     for (byte[] part : split(change)) {
       appends.add(append(part));

@@ -104,7 +104,8 @@ final class ClusterRows {
     String primitive = InstanceName.primitiveOf(resource);
     boolean isOmitted = wantedCount > shown.size() && !shown.containsKey(primitive);
     boolean hasNamedMember =
-        shown.keySet().stream().anyMatch(name -> primitive.equals(groups.get(name)) && isNamed(name));
+        shown.keySet().stream()
+            .anyMatch(name -> primitive.equals(groups.get(name)) && isNamed(name));
     return hasNamedMember
         || (!isOmitted && (isNamed(primitive) || (node != null && selection.includes(node))));
   }

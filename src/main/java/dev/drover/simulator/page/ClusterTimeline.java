@@ -141,7 +141,8 @@ public final class ClusterTimeline {
     List<String> notes = new ArrayList<>(rows.describeOmission());
     boolean isEmpty = from == to && from < cluster.start();
     if (cluster.knownSince > cluster.end) {
-      notes.add("What ran where is unknown: the events that tell it are deleted, or are of release 0.7.0.");
+      notes.add(
+          "What ran where is unknown: the events that tell it are deleted, or are of release 0.7.0.");
     } else if (isEmpty || (cluster.knownSince > from && !beginsWithCluster(activity))) {
       notes.add(
           "What ran where is known only from %s on, and so is the downtime: earlier events are deleted, or are of release 0.7.0."

@@ -42,7 +42,8 @@ final class ObservedCluster {
     this.events = activity.events();
     this.times = new long[events.size()];
     for (int i = events.size() - 1; i >= 0; i--) {
-      times[i] = Math.min(events.get(i).time(), i + 1 < times.length ? times[i + 1] : Long.MAX_VALUE);
+      times[i] =
+          Math.min(events.get(i).time(), i + 1 < times.length ? times[i + 1] : Long.MAX_VALUE);
     }
     end = Math.max(activity.time(), times.length == 0 ? 0 : times[times.length - 1]);
     int first = findFirstCheckpoint();

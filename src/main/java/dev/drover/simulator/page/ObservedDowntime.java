@@ -82,12 +82,15 @@ final class ObservedDowntime {
     long down = millis.getOrDefault(State.DOWN, 0L);
     long unknown = millis.getOrDefault(State.UNKNOWN, 0L);
     String time =
-        (unknown < NEGLIGIBLE_MS ? "" : down / 1000 + " to ") + (down + unknown + 999) / 1000 + " s";
+        (unknown < NEGLIGIBLE_MS ? "" : down / 1000 + " to ")
+            + (down + unknown + 999) / 1000
+            + " s";
     return switch (state) {
       case NEVER_RAN -> has(ServiceCondition.UNKNOWN) ? "unknown" : "did not run";
       case SERVING -> time;
       case UNKNOWN -> time + " (still unknown)";
-      case DOWN -> time + (has(ServiceCondition.STARTED) ? " (still not promoted)" : " (still down)");
+      case DOWN ->
+          time + (has(ServiceCondition.STARTED) ? " (still not promoted)" : " (still down)");
     };
   }
 }

@@ -39,7 +39,9 @@ final class ObservedService {
   /** When an earlier daemon was last known to run the monitors. */
   private long monitoredUntil;
 
-  /** Whether a new daemon has not looked at the service yet. The results of the last may be lost. */
+  /**
+   * Whether a new daemon has not looked at the service yet. The results of the last may be lost.
+   */
   private boolean isUnchecked;
 
   /** That of the latest recurring monitor; 0 if none is known. */
@@ -92,8 +94,7 @@ final class ObservedService {
     if (found != before) {
       Long from = fact.from();
       long lastKnown = from == null ? findLastConfirmation() : time - (reported - from);
-      track.set(
-          Math.min(time, lastKnown), ServiceCondition.UNKNOWN, LAST_CHECK);
+      track.set(Math.min(time, lastKnown), ServiceCondition.UNKNOWN, LAST_CHECK);
       track.set(time, found, text);
     }
     if (fact.condition() != null) {

@@ -30,7 +30,8 @@ record Startup(Duration end, String summary) {
     boolean isUneventful =
         first.holds()
             && first.rounds().stream()
-                .allMatch(round -> round.decision().executionPolicy().timedWaits().waits().isEmpty())
+                .allMatch(
+                    round -> round.decision().executionPolicy().timedWaits().waits().isEmpty())
             && first.appliedEvents().stream()
                 .allMatch(applied ->
                     applied.event() instanceof TimePasses

@@ -130,17 +130,20 @@ record Timeline(
 
     Occurrence withReason(@Nullable String other) {
       return new Occurrence(
-          period, from, to, kind, node, resource, text, other, failed, isRoutine, decision, recorded);
+          period, from, to, kind, node, resource, text, other, failed, isRoutine, decision,
+          recorded);
     }
 
     Occurrence withBeginning(long time) {
       return new Occurrence(
-          period, time, to, kind, node, resource, text, reason, failed, isRoutine, decision, recorded);
+          period, time, to, kind, node, resource, text, reason, failed, isRoutine, decision,
+          recorded);
     }
 
     Occurrence withOutcome(boolean hasFailed, boolean routine) {
       return new Occurrence(
-          period, from, to, kind, node, resource, text, reason, hasFailed, routine, decision, recorded);
+          period, from, to, kind, node, resource, text, reason, hasFailed, routine, decision,
+          recorded);
     }
 
     Occurrence withRecorded(RecordedDecision found) {

@@ -27,7 +27,8 @@ final class UnknownPeriods {
       for (ServiceRow service : node.services()) {
         service.roles().stream()
             .filter(span -> ClusterRows.UNKNOWN.equals(span.state()) && span.cause() != null)
-            .filter(span -> Objects.requireNonNullElse(span.to(), end) - span.from() >= MIN_LISTED_MS)
+            .filter(
+                span -> Objects.requireNonNullElse(span.to(), end) - span.from() >= MIN_LISTED_MS)
             .forEach(span ->
                 services.computeIfAbsent(span, first -> new ArrayList<>()).add(service.name()));
       }
@@ -38,7 +39,8 @@ final class UnknownPeriods {
 
   private static Occurrence describe(String node, Span span, List<String> names, long end) {
     long to = Objects.requireNonNullElse(span.to(), end);
-    String subject = names.size() > MAX_NAMED ? names.size() + " services" : String.join(", ", names);
+    String subject =
+        names.size() > MAX_NAMED ? names.size() + " services" : String.join(", ", names);
     String length =
         span.to() == null
             ? "until the end"

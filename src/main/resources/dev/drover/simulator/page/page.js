@@ -398,8 +398,9 @@ function addMarks(track, row, occurrences) {
 }
 
 /** Keeps the text of a cell next to the marks at its beginning. */
-function leaveRoom(cell, room) {
-  cell.style.textIndent = `${4 + (room ?? 0)}px`;
+function leaveRoom(cell, taken, start) {
+  const reaches = [...taken].filter(([position]) => position <= start).map(([position, room]) => position + room - start);
+  cell.style.textIndent = `${4 + Math.max(0, ...reaches)}px`;
 }
 
 /** Hides the texts that do not fit into their cells. The colour and the tooltip still say the same. */
@@ -435,7 +436,7 @@ function addNode(chart, node, colors) {
   chart.append(group);
   const marked = data.occurrences.filter(isMarked).map((occurrence) => (
     {occurrence, service: findService(node, occurrence)}));
-  const isBar = (occurrence) => occurrence.kind === 'fencing' && occurrence.to > occurrence.from;
+  const isBar = (occurrence) => occurrence.kind === 'fencing' && endOf(occurrence) - startOf(occurrence) >= MARK;
   const ofNode = marked.filter(({occurrence, service}) => (
     service === undefined && occurrence.node === node.name)).map(({occurrence}) => occurrence);
   const row = [];
@@ -449,14 +450,14 @@ function addNode(chart, node, colors) {
     const state = span.state.toLowerCase();
     const cell = element('div', {class: `cell ${stateClass(state)}`}, state === lastState ? '' : state);
     lastState = state;
-    leaveRoom(cell, taken.get(from));
+    leaveRoom(cell, taken, from);
     track.append(place(addTarget(cell, row, `${node.name}/${span.period + 1}/${span.from}`,
       `${node.name} ${span.to === undefined ? 'is' : 'was'} ${state}, ${describeSpan(span)}`, from,
       () => answerSpan(`${node.name}: ${state}`, span, node.name)), from, endOf(span)));
   });
   ofNode.filter(isBar).forEach((fencing) => {
     const cell = element('div', {class: 'cell fencing'}, element('span', {}, fencing.failed ? 'fencing fails' : 'fencing'));
-    leaveRoom(cell, taken.get(startOf(fencing)));
+    leaveRoom(cell, taken, startOf(fencing));
     track.append(place(addTarget(cell, row, fencing.id,
       occurrenceLabel(fencing), startOf(fencing) + 0.1,
       () => answerOccurrence(fencing)), startOf(fencing), endOf(fencing)));
@@ -495,7 +496,7 @@ function addService(group, node, service, colors, occurrences) {
     const role = span.state?.toLowerCase();
     const title = describeRole(service.name, node.name, span);
     const cell = element('div', {class: `cell ${roleClass(role)}`}, role === undefined || role === 'started' ? '' : role);
-    leaveRoom(cell, taken.get(startOf(span)));
+    leaveRoom(cell, taken, startOf(span));
     track.append(place(addTarget(cell, row,
       `${node.name}/${service.name}/${span.period + 1}/${span.from}`,
       `${title}, ${describeSpan(span)}`, startOf(span),
@@ -578,7 +579,7 @@ function addResult() {
 /** Explains those colours and marks that the chart has. */
 function addKey() {
   const entries = [
-    ['good', '', 'online'], ['doubtful', '', 'standby, maintenance or not yet fenced'], ['down', '', 'offline'],
+    ['doubtful', '', 'standby, maintenance or not yet fenced'], ['down', '', 'offline'],
     ['unknown', '', 'unknown'], ['runs', '', 'runs (one colour per group)'], ['runs unpromoted', '', 'runs unpromoted'],
     ['runs starting', '', 'starts or stops'], ['runs failed', '', 'has failed'], ['fencing', '', 'being fenced'],
     ['mark', '!', 'event'], ['mark failed', '✕', 'failed action'],
@@ -624,6 +625,7 @@ function addEvents() {
     }
     data.occurrences.filter((occurrence) => occurrence.period === index).forEach((occurrence) => {
       const {id} = occurrence;
+      const isEvent = occurrence.kind === 'event';
       if (data.real) {
         addHeading(`${dayOf(listedAt(occurrence))} (UTC)`);
       }
@@ -636,8 +638,8 @@ function addEvents() {
       body.append(element('tr', {class: `${isOrdered ? 'ordered' : ''} ${occurrence.routine ? 'routine' : ''}`, 'data-kind': occurrence.kind},
         element('td', {}, isOrdered ? '' : clockTime(listedAt(occurrence))),
         element('td', {}, occurrence.node ?? ''),
-        element('td', {class: occurrence.failed ? 'failed' : ''}, button),
-        element('td', {}, occurrence.reason ?? '')));
+        element('td', {class: occurrence.failed ? 'failed' : '', colspan: isEvent ? 2 : 1}, button),
+        isEvent ? null : element('td', {}, occurrence.reason ?? '')));
     });
     if (index === 0 && data.startup) {
       foldStartup(body);

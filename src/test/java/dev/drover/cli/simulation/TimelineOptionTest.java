@@ -67,7 +67,8 @@ class TimelineOptionTest {
   }
 
   private static String simulateWithPolicy(String policy, String feature, String word) {
-    return piped("--timeline --rules %1$s --scenario %3$s %1$s/%2$s".formatted(policy, feature, word));
+    return piped(
+        "--timeline --rules %1$s --scenario %3$s %1$s/%2$s".formatted(policy, feature, word));
   }
 
   @Test

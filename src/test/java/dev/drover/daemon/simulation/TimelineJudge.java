@@ -178,8 +178,8 @@ final class TimelineJudge {
       down += hasServed && !serves ? MachineRecord.STEP_MILLIS : 0;
       excused += isExcused ? MachineRecord.STEP_MILLIS : 0;
     }
-    firstMistakes.forEach(
-        (node, mistake) -> differences.add("%s on %s is drawn %s".formatted(service, node, mistake)));
+    firstMistakes.forEach((node, mistake) ->
+        differences.add("%s on %s is drawn %s".formatted(service, node, mistake)));
     if (hasServed && !setup.isCloned(service)) {
       judgeDowntime(service, down, excused + 1000);
     }
@@ -210,7 +210,8 @@ final class TimelineJudge {
   /** An agent may exit long after its effect, and a daemon that stands still sees that later. */
   private boolean isAgentRunning(String node, String service, long early, long late) {
     return machines.wasUnwatched(node, early, late)
-        || callsOf(node, service).stream().anyMatch(call -> call.from() <= late && call.to() >= early);
+        || callsOf(node, service).stream()
+            .anyMatch(call -> call.from() <= late && call.to() >= early);
   }
 
   /** Returns whether a service is dead, and no daemon learns that in time from a monitor. */
@@ -235,7 +236,8 @@ final class TimelineJudge {
   private void judgeDowntime(String service, long down, long tolerance) {
     String line = timeline.get("downtime").asText();
     boolean isRenamed = line.contains(service + ClusterFile.RENAMED);
-    Matcher printed = Pattern.compile("(?:^| )" + service + " (?:(\\d+) to )?(\\d+) s").matcher(line);
+    Matcher printed =
+        Pattern.compile("(?:^| )" + service + " (?:(\\d+) to )?(\\d+) s").matcher(line);
     if (isRenamed) {
       return;
     }
@@ -246,7 +248,8 @@ final class TimelineJudge {
     long most = 1000 * Long.parseLong(printed.group(2));
     long least = printed.group(1) == null ? most - 1500 : 1000 * Long.parseLong(printed.group(1));
     if (down < least - tolerance || down > most + tolerance) {
-      differences.add("%s was down for %d ms, but the timeline says `%s`".formatted(service, down, line));
+      differences.add(
+          "%s was down for %d ms, but the timeline says `%s`".formatted(service, down, line));
     }
   }
 }

@@ -56,8 +56,7 @@ class TimelineMatchesMachinesTest {
     Story drawn = StoryGenerator.generate(seed);
     List<Step> steps =
         drawn.steps().stream().filter(step -> !UNOBSERVABLE.contains(step.kind())).toList();
-    List<String> trace = new ArrayList<>();
-    try (SimulatedCluster cluster = new SimulatedCluster(drawn.setup(), trace::add)) {
+    try (SimulatedCluster cluster = new SimulatedCluster(drawn.setup(), line -> {})) {
       MachineRecord machines = new MachineRecord(cluster);
       cluster.play(steps, StoryGenerator.LENGTH);
       ClusterTimeline timeline =
@@ -69,7 +68,6 @@ class TimelineMatchesMachinesTest {
               machines,
               new ObjectMapper().readTree(data),
               cluster.startTime.toEpochMilli());
-      java.nio.file.Files.writeString(java.nio.file.Path.of("/tmp/w/timeline/seed" + seed + ".txt"), "matched " + judge.matchedActions + " unknown " + 100 * judge.unknownSamples / judge.samples + "%\n" + String.join("\n", judge.differences) + "\n=====\n" + new Story(drawn.setup(), steps) + timeline.toText() + data + String.join("\n", trace)); // SCRATCH
       assertThat(judge.differences).as("%s", new Story(drawn.setup(), steps)).isEmpty();
       assertThat(judge.matchedActions).isPositive();
       SAMPLES.addAndGet(judge.samples);

@@ -42,7 +42,10 @@ class ClusterTimelineTest {
     EventFact result =
         EventFact.ofService(Kind.OPERATION_ENDED, node, "web")
             .withOperation(task, 0, ServiceCondition.goalOf(task));
-    add(to, "ended", offset == null ? result : result.withTimes(at(from) + offset, at(to) + offset));
+    add(
+        to,
+        "ended",
+        offset == null ? result : result.withTimes(at(from) + offset, at(to) + offset));
   }
 
   private ClusterActivity activity() {

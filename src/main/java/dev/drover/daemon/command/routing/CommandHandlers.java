@@ -178,7 +178,8 @@ final class CommandHandlers {
     recordings =
         new RecordingHandler(context, replicatedState, rules.recorder(), privateParameters);
     activity =
-        new ActivityHandler(context, replicatedState, leadership, membership.contacts(), queryThread);
+        new ActivityHandler(
+            context, replicatedState, leadership, membership.contacts(), queryThread);
     verification = new VerificationHandler(context, stored, rules, survey, forecasts);
     locations = new LocationCommandHandler(context, stored, rules, verification, forecasts);
     configuration =

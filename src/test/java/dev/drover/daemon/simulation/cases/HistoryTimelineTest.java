@@ -186,7 +186,6 @@ class HistoryTimelineTest {
     assertThat(run("history --output-as=html --from " + report))
         .contains("<!doctype html>", "n1 has to be fenced, because it does not answer")
         .doesNotContain(Setup.PASSWORD);
-    Files.writeString(Path.of("/tmp/w/timeline/page.html"), cluster.run("ann", List.of("history", "--output-as=html")).substring(2).replaceAll("(?s)</html>.*", "</html>")); // SCRATCH
 
     Map<String, String> texts = new TreeMap<>(TextArchive.read(report));
     assertThat(texts.keySet().removeIf(name -> name.endsWith(ActivityFile.NAME))).isTrue();
