@@ -230,7 +230,8 @@ function endOfStep() {
 
 /** Shows why a real cluster has done something, and the recorded decision behind it. */
 function explainRecorded({decision, node, reason, why}) {
-  const stored = data.explanations[why];
+  // Advice would be about a state that is gone.
+  const stored = data.explanations[why] && {...data.explanations[why], advice: [], changes: []};
   return [
     reason && element('p', {class: 'reason'}, `Reason: ${reason}`),
     ...(decision === undefined ? [] : [
