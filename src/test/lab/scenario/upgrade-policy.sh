@@ -30,7 +30,9 @@ DRL
 # Has the same effect, in the names of both releases.
 apply_second_policy() {
   cp -r "$LAB_RUN/policy" "$LAB_RUN/second"
-  sed -i 's/new Weight(\(.*\), Score.MINUS_INFINITY, "the policy")/new AvoidsNode(\1, "the second policy")/' "$LAB_RUN/second/3-score/ban.drl"
+  : >"$LAB_RUN/second/policy.yaml"
+  sed -i 's/ top == / outermost == /; s/new Weight(\(.*\), Score.MINUS_INFINITY, "the policy")/new AvoidsNode(\1, "the second policy")/' \
+    "$LAB_RUN/second/3-score/ban.drl"
   drover_in "$1" policy apply --message 'during the upgrade' "$LAB_RUN/second" >&2 || complain "\`$1\` cannot apply the second policy"
 }
 
