@@ -61,6 +61,13 @@ Feature: The signer does not fail over to a node whose block height lags
     When node "elm" reports "block-height" as "100"
     Then "signer" runs on "elm"
 
+  Scenario: The lag is allowed if both heights have stopped together
+    When node "ash" reports "block-height" as "100"
+    And node "elm" reports "block-height" as "99"
+    And 5 minutes pass
+    And node "ash" loses power
+    Then "signer" runs on "elm"
+
   Scenario: Fencing that takes long does not make that height outdated
     When node "ash" reports "block-height" as "5000"
     And fencing device "pdu" fails

@@ -22,3 +22,10 @@ Feature: Moves one service at a time off a node that stays busy
     And node "ash" reports "cpu-percent" as "99"
     And 2 minutes pass
     Then "api" runs on "ash"
+
+  Scenario: The move does not wait for the next regular decision
+    When node "ash" reports "cpu-percent" as "80"
+    And 20 seconds pass
+    And node "ash" reports "cpu-percent" as "99"
+    And 5 minutes pass
+    Then "api" was stopped within 202 seconds
