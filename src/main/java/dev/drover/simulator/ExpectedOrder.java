@@ -1,6 +1,5 @@
 package dev.drover.simulator;
 
-import dev.drover.format.Prose;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
 import dev.drover.simulator.scenario.Expectation.ActionsInOrder;
@@ -54,7 +53,7 @@ public final class ExpectedOrder {
     int successes = findSuccesses(pattern).size();
     String absence = "is missing";
     if (successes > 0) {
-      absence = "succeeded only " + Prose.count(successes, "time");
+      absence = "succeeded only " + successes + (successes == 1 ? " time" : " times");
     } else if (!actionLog.find(pattern).isEmpty()) {
       absence = "did not succeed";
     }

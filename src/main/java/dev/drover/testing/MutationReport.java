@@ -7,6 +7,7 @@ import dev.drover.rules.RuleDirectory;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException;
+import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
@@ -28,9 +29,10 @@ public record MutationReport(int tried, List<String> unnoticed) {
       "hint: add a scenario with an expectation that is false without the rule; if there can be none, delete the rule";
 
   /** Runs scenarios, which pass with a policy, without each of its rules. */
-  public static MutationReport of(Path policy, List<Scenario> scenarios) {
+  public static MutationReport of(
+      Path policy, List<RuleDescription> ownRules, List<Scenario> scenarios) {
     List<PolicyMutant> mutants =
-        PolicyMutant.allOf(RuleDirectory.read(policy), BuiltInRules.read());
+        PolicyMutant.allOf(RuleDirectory.read(policy), ownRules, BuiltInRules.read());
     return new MutationReport(
         mutants.size(),
         mutants.stream()

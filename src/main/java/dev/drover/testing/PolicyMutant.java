@@ -1,6 +1,5 @@
 package dev.drover.testing;
 
-import dev.drover.rules.migration.RuleMigration;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
@@ -23,14 +22,14 @@ record PolicyMutant(String change, RuleFolder rules) {
    * replaces or disables comes back, since it is the difference from it that needs a test.
    *
    * @param policy the rules that decide, including the built-in ones
+   * @param own those that the user has written
    */
-  static List<PolicyMutant> allOf(RuleFolder policy, RuleFolder builtIn) {
+  static List<PolicyMutant> allOf(
+      RuleFolder policy, List<RuleDescription> own, RuleFolder builtIn) {
     RuleCatalogue active = RuleCatalogue.of(policy);
     List<PolicyMutant> mutants = new ArrayList<>();
-    for (RuleDescription rule : active.rules()) {
-      if (rule.isFromPolicy()
-          && !rule.stage().equals(StageNames.DIAGNOSE)
-          && !RuleMigration.hasAdded(rule)) {
+    for (RuleDescription rule : own) {
+      if (!rule.stage().equals(StageNames.DIAGNOSE)) {
         String change =
             "%s:%d: %s".formatted(policy.displayPath(rule.file()), rule.line(), rule.name());
         mutants.add(new PolicyMutant(change, undo(rule.name(), policy, builtIn)));

@@ -82,6 +82,13 @@ public final class RuleReview {
     return started;
   }
 
+  /** Returns the rules that a user has written in a policy, even if one equals a built-in rule. */
+  public static List<RuleDescription> findPolicyRules(Path policy) {
+    return RuleCatalogue.of(RuleDirectory.read(policy)).rules().stream()
+        .filter(rule -> rule.isFromPolicy() && !RuleMigration.hasAdded(rule))
+        .toList();
+  }
+
   /**
    * Prints the review.
    *

@@ -241,7 +241,10 @@ public final class TestCommand implements Callable<Integer> {
       return run;
     }
     MutationReport report =
-        MutationReport.of(policy, run.scenarios().stream().map(TestResult::scenario).toList());
+        MutationReport.of(
+            policy,
+            RuleReview.findPolicyRules(policy),
+            run.scenarios().stream().map(TestResult::scenario).toList());
     RunFailure failure = report.failure().orElse(null);
     if (failure == null) {
       out().println(report.describeSuccess());
