@@ -48,7 +48,7 @@ final class ExpectedOutputs {
       constraint ref: web prefers node1
       events: web on node1
       explain: is a finding
-      explore: violation in
+      explore: violation in | : no difference in
       stonith confirm: done
       history: by node
       inspect facts: of the type Active
@@ -146,7 +146,7 @@ final class ExpectedOutputs {
       return "add to ExpectedOutputs what the examples of `" + name + "` print, such as\n" + result;
     }
     // The file of the examples has an ungranted ticket, and a node without a fencing device.
-    boolean mayFail = name.equals("explore") && result.contains("Even without a fault");
+    boolean mayFail = name.equals("explore") && (result.contains("Even without a fault") || result.contains("did not serve before the first fault"));
     String exitCode = mayFail ? "1\n" : "0\n";
     boolean isAsExpected =
         expected.isEmpty()

@@ -249,7 +249,8 @@ public final class ExploreCommand implements Callable<Integer>, Watchable {
   private int compare(ExploredCluster former, ExploredCluster present, Explorer.Limits limits)
       throws IOException, InputException {
     PrintWriter err = spec.commandLine().getErr();
-    if (former.start().equals(present.start())
+    if (rulesFolder == null
+ && former.start().equals(present.start())
         && former.rules().engine().isPackaged()
         && present.rules().engine().isPackaged()) {
       Diagnostics.warning(

@@ -81,7 +81,13 @@ final class SeparateExplorations {
           .anyMatch(change -> change.kind() == Change.Kind.SAFETY);
       return;
     }
-    assertThat(comparison.coverage().sequences()).isEqualTo(after.size());
+    if (after.values().stream()
+        .anyMatch(trial -> trial.sequence().kinds().contains(Fault.Kind.ATTRIBUTE_CHANGE))) {
+      // Only a comparison also tries the loss of each node after an attribute has changed.
+      assertThat(comparison.coverage().sequences()).isGreaterThan(after.size());
+    } else {
+      assertThat(comparison.coverage().sequences()).isEqualTo(after.size());
+    }
     List<Change> atStart = changesAfter(FaultSequence.EMPTY.title(), comparison).toList();
     after.forEach((title, present) -> {
       Trial former = Objects.requireNonNull(before.get(title));
