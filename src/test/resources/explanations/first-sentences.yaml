@@ -14,7 +14,7 @@ steps:
 ---
 scenario: no-failback-to-preferred-node
 # why web: web runs on n2: it moved there at 2026-01-01 00:00:06Z, after n1 was fenced; it stays because of its `resource-stickiness`.
-# why n1: n1 runs pdu; n1 was fenced at 2026-01-01 00:00:05Z, because peer is no longer part of the cluster, and has returned.
+# why n1: n1 runs pdu; n1 was fenced at 2026-01-01 00:00:05Z, because it did not answer, and has returned.
 cluster:
   defaults: {resource: {resource-stickiness: 0}}
   nodes: [n1, n2]
@@ -40,7 +40,7 @@ steps:
   - when: [add-constraint: {id: prefer-n2, locate: site, on: n2, score: 200}]
 ---
 scenario: forgotten-ban-prevents-failover
-# why web: web does not run: n1 was fenced at 2026-01-01 00:00:05Z, because peer is no longer part of the cluster, and it is banned from n2 by a command.
+# why web: web does not run: n1 was fenced at 2026-01-01 00:00:05Z, because it did not answer, and it is banned from n2 by a command.
 cluster:
   nodes: [n1, n2]
   resources:
@@ -99,8 +99,8 @@ steps:
   - when: [reports: {node: n1, name: "#health-disk", value: red}]
 ---
 scenario: node-is-lost-in-maintenance-mode
-# why web: web does not run: it may still run on n1, which is lost and is not fenced: the cluster is in maintenance (maintenance-mode=true).
-# why n1: n1 has to be fenced, because peer is no longer part of the cluster, but is not fenced: the cluster is in maintenance (maintenance-mode=true).
+# why web: web is in an unknown state: it may still run on n1, which is lost and is not fenced: the cluster is in maintenance (maintenance-mode=true).
+# why n1: n1 has to be fenced, because it does not answer, but is not fenced: the cluster is in maintenance (maintenance-mode=true).
 cluster:
   nodes: [n1, n2]
   resources:
@@ -367,8 +367,8 @@ steps:
   - when: []
 ---
 scenario: promotion-waits-for-fencing
-# why db: db is not promoted yet: n1 has to be fenced first, because peer is no longer part of the cluster, but 2 attempts with pdu have failed.
-# why vip: vip does not run yet: n1 has to be fenced first, because peer is no longer part of the cluster, but 2 attempts with pdu have failed.
+# why db: db is not promoted yet: n1 has to be fenced first, because it does not answer, but 2 attempts with pdu have failed.
+# why vip: vip does not run yet: n1 has to be fenced first, because it does not answer, but 2 attempts with pdu have failed.
 cluster:
   options: {fencing-max-attempts: 2}
   nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
@@ -446,8 +446,8 @@ steps:
   - when: [loses-power: n1]
 ---
 scenario: fencing-lacks-quorum
-# why web: web does not run: it may still run on n1, which is lost and is not fenced: the cluster has no quorum (no-quorum-policy=stop).
-# why n1: n1 has to be fenced, because peer is no longer part of the cluster, but is not fenced: the cluster has no quorum (no-quorum-policy=stop).
+# why web: web is in an unknown state: it may still run on n1, which is lost and is not fenced: the cluster has no quorum (no-quorum-policy=stop).
+# why n1: n1 has to be fenced, because it does not answer, but is not fenced: the cluster has no quorum (no-quorum-policy=stop).
 cluster:
   nodes: [n1, n2, n3]
   resources:
@@ -471,7 +471,7 @@ steps:
   - when: [shuts-down: n1]
 ---
 scenario: moved-by-command
-# why web: web runs on n2: it moved there at 2026-01-01 00:00:05Z, after an operator moved it from n1; it stays because of a move by a command.
+# why web: web runs on n2: it moved there at 2026-01-01 00:00:05Z, after an operator moved it from n1; it stays because of an operator's move.
 cluster:
   nodes: [n1, n2]
   resources:

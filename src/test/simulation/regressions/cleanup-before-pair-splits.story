@@ -4,4 +4,4 @@ seed 1, members 2, workers 0, priority-delay
 60s cleanup leader web
 60s on "cleanup of web" separate n1 n2 for 40s
 reaches "cleanup of"
-reaches "fence n*: peer" within 2s
+reaches "fence n*: it does not answer" within 2s

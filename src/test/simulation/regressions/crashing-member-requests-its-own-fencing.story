@@ -3,5 +3,5 @@ seed 4403559, members 2, workers 0, slow-agents, device-delay, priority-delay, n
 25s configure-for-good n1 base+on-fail=fence+enable-startup-probes=false+concurrent-fencing=false
 70s crash-loop n2 for 215s
 88.3s kill-service host web
-reaches "fence *: peer is no longer part of the cluster"
+reaches "fence *: it does not answer"
 reaches "fencing * done"

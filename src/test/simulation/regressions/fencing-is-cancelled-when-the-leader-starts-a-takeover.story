@@ -10,5 +10,5 @@ seed 3892844, members 2, workers 2, anti-colocation, promotable, slow-agents, de
 74.7s move host web
 77.3s configure-for-good leader base+rename+parameters=3
 reaches "w2: fencing requested"
-reaches "fence n*: peer"
+reaches "fence n*: it does not answer"
 reaches "w2: fencing failed here (the leader no longer requests it)" within 1s

@@ -2,5 +2,5 @@
 seed 1384, members 2, workers 0
 480s on fault kill-and-start-slowly n1 for 12s
 491.9s power-loss n2
-reaches "fence *: peer is no longer part of the cluster"
+reaches "fence *: it does not answer"
 reaches "is fenced"

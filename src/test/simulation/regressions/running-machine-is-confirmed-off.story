@@ -4,5 +4,5 @@ seed 4, members 2, workers 0, validator, priority-delay
 25s device-fails n1 for 150s
 30s kill-and-start-slowly n2 for 90s
 75s confirm-unchecked n2
-reaches "fence *: peer is no longer part of the cluster"
+reaches "fence *: it does not answer"
 reaches "fence-confirm exits with 1"

@@ -15,6 +15,6 @@ seed 4200737, members 2, workers 0, two-links, device-delay, priority-delay, net
 298s kill-service host web
 490s hang-disk host all
 492.5s kill-service host web
-reaches "fence *: peer was lost before it had left, and its vote is needed"
+reaches "fence *: it stopped answering during a shutdown"
 reaches "is reachable"
 reaches "continues without the vote of *: * cannot write to /data: its disk hangs"

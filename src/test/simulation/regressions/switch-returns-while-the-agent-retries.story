@@ -3,6 +3,6 @@
 seed 3, members 2, workers 0, validator, priority-delay, power-check, retrying-device
 25s protect n2 web
 60s switch-outage n1 for 21s
-reaches "fence *: peer is no longer part of the cluster"
+reaches "fence *: it does not answer"
 reaches "is reachable"
 reaches "leads"

@@ -6,4 +6,4 @@ seed 1000644, members 2, workers 0, group
 reaches "the daemon ends"
 reaches "the daemon ends"
 reaches "story: 494.1s pause-daemon"
-reaches "fence *: peer is no longer part of the cluster"
+reaches "fence *: it does not answer"

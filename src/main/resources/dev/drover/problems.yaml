@@ -237,7 +237,8 @@ Nodes and fencing:
     see: docs/troubleshooting.md
     text: |-
       A node's daemon does not answer. Check its machine and network, and read its
-      log with `journalctl -u drover`.
+      log with `journalctl -u drover`. While the node still has time to return, the
+      problem says when that ends.
   node-shut-down:
     text: |-
       A node was shut down normally, and can take nothing over. Run

@@ -14,6 +14,7 @@ import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.signer.DatabaseInspector;
+import dev.drover.executor.systemd.UnitJournal;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
@@ -70,6 +71,8 @@ public interface DaemonEnvironment extends AutoCloseable {
 
   /** Returns a finder for services that this machine starts at boot; null if it starts none. */
   @Nullable AutostartFinder autostartFinder();
+
+  UnitJournal unitJournal();
 
   /** Passes the requests of the agents' tools to a handler, until the result is closed. */
   AutoCloseable serveAgentTools(ToolRequestFolder.RequestHandler handler);

@@ -366,7 +366,7 @@ final class MemberParts {
             examinations,
             new CommandDependencies.LocalNode(
                 runtime.agentQuestions, fencing, runtime.stopRequests, environment::condition));
-    observer = new ClusterObserver(commands);
+    observer = new ClusterObserver(commands, failureDetector);
     if (canLead) {
       new StartGuardDistributor(commands).start();
       new HandoverPoller(commands, clocks).start();

@@ -93,6 +93,7 @@ final class NodeRuntime implements AutoCloseable {
             environment.installedAgents(),
             resourceAgent,
             environment.autostartFinder(),
+            environment.unitJournal(),
             environment.startGuards(),
             examinations);
     this.stopRequests = new StopRequestHandler(site.node(), logger);

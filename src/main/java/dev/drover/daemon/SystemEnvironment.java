@@ -31,6 +31,7 @@ import dev.drover.executor.UnitWatch;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.local.PacemakerDetector;
 import dev.drover.executor.signer.DatabaseInspector;
+import dev.drover.executor.systemd.UnitJournal;
 import dev.drover.executor.tools.AgentTools;
 import dev.drover.executor.tools.SystemToolLinks;
 import dev.drover.executor.tools.ToolRequestFolder;
@@ -193,6 +194,11 @@ public class SystemEnvironment implements DaemonEnvironment {
   @Override
   public @Nullable AutostartFinder autostartFinder() {
     return executor.autostartFinder();
+  }
+
+  @Override
+  public UnitJournal unitJournal() {
+    return executor.unitJournal();
   }
 
   @Override

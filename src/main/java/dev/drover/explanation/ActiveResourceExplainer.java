@@ -22,6 +22,7 @@ import dev.drover.model.Role;
 import dev.drover.model.fact.Cause;
 import dev.drover.model.fact.Interrupted;
 import dev.drover.model.fact.MustStop;
+import dev.drover.model.fact.OnFail;
 import dev.drover.model.fact.RecoverForGuestNode;
 import dev.drover.model.fact.RedoOperation;
 import dev.drover.model.fact.Refuge;
@@ -85,7 +86,7 @@ final class ActiveResourceExplainer {
     if (staysThere && stop.isEmpty()) {
       return primitive.failed()
           ? Answer.of(id, State.HAS_FAILED, current, explainUnrecovered(primitive))
-          : Answer.of(id, State.RUNS, current, explainStay(primitive, next.orElseThrow()));
+          : Answer.of(id, State.RUNS, current, context.placements.explainWithPast(primitive, next.orElseThrow()));
     }
     if (next.isPresent() && stop.isPresent() && awaitsHandover(primitive)) {
       // The handover delays the start, but is not the reason for the stop.
@@ -109,20 +110,6 @@ final class ActiveResourceExplainer {
       return new Answer(id, state, List.of(List.of(fenced.name()), target), reason, false);
     }
     return explainRestartOrMove(primitive, next.get());
-  }
-
-  private Reason explainStay(ResourceAssessment primitive, String node) {
-    Reason reason = context.placements.explainWithPast(primitive, node);
-    boolean isStranded =
-        context
-            .conclusions
-            .about(primitive.baseName(), StrandedService.class, StrandedService::resource)
-            .filter(fact -> context.nodeName(fact.node()).equals(node))
-            .anyMatch(
-                fact -> context.conclusions.lacks(fact.service(), Refuge.class, Refuge::service));
-    return isStranded
-        ? new Pair(reason, Joint.ASIDE, Topic.WITHOUT_CLIENT_NETWORK.of(node))
-        : reason;
   }
 
   private boolean awaitsHandover(ResourceAssessment primitive) {
@@ -305,7 +292,7 @@ final class ActiveResourceExplainer {
                 .<Reason>map(fact -> Condition.AGENT_REPLACED),
             facts
                 .about(id, RecoverForGuestNode.class, RecoverForGuestNode::resource)
-                .map(fact -> Topic.GUEST_RECOVERY.of(context.nodeName(fact.guest()))),
+                .map(this::explainGuestRecovery),
             facts
                 .about(id, RunsInside.class, RunsInside::launcher)
                 .flatMap(inside -> context.resource(inside.resource()).stream())
@@ -313,5 +300,18 @@ final class ActiveResourceExplainer {
                 .map(failed -> Topic.FAILURE_INSIDE.of(failed.id())))
         .flatMap(reasons -> reasons)
         .findFirst();
+  }
+
+  private Reason explainGuestRecovery(RecoverForGuestNode fact) {
+    String guest = context.nodeName(fact.guest());
+    Reason recovery = Topic.GUEST_RECOVERY.of(guest);
+    return context
+        .facts
+        .findFailureOnNode(fact, OnFail.FENCE)
+        .flatMap(reason -> reason.find(Failure.class))
+        .map(Failure::resource)
+        .<Reason>map(
+            failed -> new Pair(Reason.Relation.FAILED_ON.of(failed, guest), Joint.AND, recovery))
+        .orElse(recovery);
   }
 }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds failed health checks in the attributes of nodes. These outlast the fail counts and failed
@@ -81,15 +82,52 @@ final class CheckFailureFinder {
             : context.nodesFor(primitive).stream().filter(node -> isUnresolved(primitive, node));
     List<String> nodes =
         failing.map(NodeAssessment::name).distinct().sorted(NaturalOrder.NAMES).toList();
-    boolean isSubject = subject.equals(primitive.id()) || subject.equals(primitive.baseName());
     CheckFailed failure =
         new CheckFailed(
-            isSubject ? null : primitive.baseName(),
+            nameUnlessSubject(primitive, subject),
             checksOf(primitive, primitive.role() == Role.PROMOTED),
             nodes);
     boolean isLoop = nodes.size() > 1 || countFailuresSincePass(primitive, last.node()) > 1;
     return new RestartedByCheck(failure, findError(primitive, last.node()), last.time(), isLoop)
         .advising(RemedyKind.REPAIR_CHECKED_SERVICE.of(primitive.baseName()));
+  }
+
+  /** Returns that a check of one of some primitives fails where that runs, without a restart. */
+  Optional<Reason> findFailing(String subject, List<ResourceAssessment> primitives) {
+    return primitives.stream()
+        .flatMap(primitive ->
+            primitive.activeOn().stream()
+                .flatMap(name -> context.nodeNamed(name).stream())
+                .flatMap(node -> findFailing(subject, primitive, node).stream()))
+        .findFirst();
+  }
+
+  private Optional<Reason> findFailing(
+      String subject, ResourceAssessment primitive, NodeAssessment node) {
+    List<String> checks = checksOf(primitive, primitive.role() == Role.PROMOTED);
+    long inStartup = readTime(CheckConfig.FAILING_AT + attributeName(primitive), node);
+    long time = Math.max(inStartup, failedAt(primitive, node));
+    boolean isSinceStart =
+        context
+            .findLastOperation(primitive.id(), node.id(), each -> each.operation() == Task.START)
+            .filter(start -> start.lastChange() > time / 1000)
+            .isEmpty();
+    if (checks.isEmpty() || time <= passedAt(primitive, node) || !isSinceStart) {
+      return Optional.empty();
+    }
+    CheckFailed failure =
+        new CheckFailed(nameUnlessSubject(primitive, subject), checks, List.of(node.name()));
+    Optional<Reason> hold = context.placements.findStay(primitive);
+    Reason failing = new Reason.StillFailing(failure, time, time == inStartup && hold.isEmpty());
+    return Optional.of(
+        hold.<Reason>map(found -> new Reason.Pair(failing, Reason.Joint.AND, found))
+            .orElse(failing)
+            .advising(RemedyKind.RUN_CHECKS.of(primitive.baseName())));
+  }
+
+  private static @Nullable String nameUnlessSubject(ResourceAssessment primitive, String subject) {
+    boolean isSubject = subject.equals(primitive.id()) || subject.equals(primitive.baseName());
+    return isSubject ? null : primitive.baseName();
   }
 
   /** Returns the failed check of a primitive, or of one that runs with it, before a move. */

@@ -81,6 +81,7 @@ final class ExplanationContext implements ExplainedDecision {
   final StoppedResourceExplainer stopped = new StoppedResourceExplainer(this);
   final ActiveResourceExplainer active = new ActiveResourceExplainer(this);
   final CheckFailureFinder checks = new CheckFailureFinder(this);
+  final NodeHealthExplainer health = new NodeHealthExplainer(this);
   final HandoverExplainer handovers = new HandoverExplainer(this);
   final RelatedRuleFinder relatedRules = new RelatedRuleFinder(this);
   final FailureResponseFinder responses = new FailureResponseFinder(this);

@@ -118,7 +118,7 @@ final class FactExplainer {
     boolean namesNode = derived.all().anyMatch(each -> isAboutNode(each, node));
     Reason ban = namesNode ? derived : new Banned(derived, effect, node);
     return findOwnRule(fact, fact instanceof AvoidsNode ? Effect.REPELS : effect, node, ban)
-        .orElseGet(() -> new Noted(ban, findHealth(fact)))
+        .orElseGet(() -> new Noted(ban, context.health.findNotes(fact)))
         .citing(List.of(fact));
   }
 
@@ -386,23 +386,6 @@ final class FactExplainer {
             Task.STOP.matches(failure.task()) && onFail == OnFail.FENCE
                 ? failure
                 : failure.by("on-fail", onFail.name().toLowerCase(Locale.ROOT)));
-  }
-
-  /** Returns the health attributes behind a score, as one note or none. */
-  List<Reason> findHealth(Object score) {
-    String attributes =
-        context
-            .conclusions
-            .sources(score, NodeHealth.class)
-            .flatMap(health ->
-                context.factsAbout(
-                    health.node(), HealthAttributeScore.class, HealthAttributeScore::node))
-            .filter(part -> !part.score().equals(Score.ZERO))
-            .flatMap(part -> context.conclusions.sources(part, NodeAttribute.class))
-            .map(attribute -> attribute.name() + "=" + attribute.value())
-            .sorted()
-            .collect(Collectors.joining(", "));
-    return attributes.isEmpty() ? List.of() : List.of(Topic.QUOTED.of(attributes));
   }
 
   /** Returns the reason that a rule has put into its conclusion; null if it gives none. */

@@ -20,12 +20,15 @@ import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
 import dev.drover.scheduler.DecisionTracer;
 import dev.drover.scheduler.DecisionTracer.DecisionTrace;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,9 +48,6 @@ public final class OnDemandExplanation implements DecisionExplanation {
 
   private volatile @Nullable OnDemandExplanation ofWholeCluster;
 
-  /** The plain words of a running cluster, which each request for the status needs again. */
-  private volatile @Nullable OnDemandExplanation withDates;
-
   private OnDemandExplanation(
       Decision decision,
       ClusterState state,
@@ -66,7 +66,7 @@ public final class OnDemandExplanation implements DecisionExplanation {
   /** Returns a decision that can be explained. */
   public static Decision addTo(Decision decision, ClusterState state, DecisionTracer tracer) {
     return decision.withExplanation(
-        new OnDemandExplanation(decision, state, tracer, Map.of(), Style.STABLE, List.of()));
+        new OnDemandExplanation(decision, state, tracer, Map.of(), Style.PLAIN, List.of()));
   }
 
   private ExplanationContext context() {
@@ -155,10 +155,11 @@ public final class OnDemandExplanation implements DecisionExplanation {
         findInactive(name)
             .flatMap(primitive -> {
               Answer answer = stopped.answer(primitive);
-              return stopped.findAll(primitive, answer.reason()).map(answer::because);
+              return Stream.concat(
+                  Stream.of(answer), stopped.findAll(primitive).map(answer::stoppedBecause));
             });
     Stream<Answer> own =
-        Stream.of(answer(name), answerNamingGroup(name))
+        Stream.of(answer(name), answerNamingGroup(name), answerAboutPlace(name))
             .flatMap(Optional::stream)
             .distinct()
             .flatMap(answer ->
@@ -166,6 +167,12 @@ public final class OnDemandExplanation implements DecisionExplanation {
                     ? Stream.of(answer, answer.because(arrived.reason()))
                     : Stream.of(answer));
     return Stream.concat(ofParts, own).flatMap(Sentences::inAllForms).distinct();
+  }
+
+  private Optional<Answer> answerAboutPlace(String name) {
+    return context().primitivesNamed(name).isEmpty()
+        ? Optional.empty()
+        : Optional.of(new ResourceExplainer(context(), name).answerAboutPlace());
   }
 
   private Optional<Answer> answerNamingGroup(String name) {
@@ -194,24 +201,14 @@ public final class OnDemandExplanation implements DecisionExplanation {
 
   @Override
   public Optional<String> explainAction(Action action) {
-    if (style.isPlain()) {
-      return new ActionExplainer(context())
-          .explain(action)
-          .map(reason -> Sentences.ofAction(reason, style));
-    }
-    String resource = action.resource();
-    String node = action.node();
-    return resource == null || node == null || context().primitivesNamed(resource).isEmpty()
-        ? Optional.empty()
-        : new ResourceExplainer(context(), resource)
-            .explainTask(action.task().known(), node)
-            .map(Sentences::brief);
+    return new ActionExplainer(context())
+        .explain(action)
+        .map(reason -> Sentences.ofAction(reason, style));
   }
 
   @Override
   public Optional<String> explainFencing(NodeAssessment node) {
     return Optional.ofNullable(node.uncleanReason())
-        .filter(reported -> style.isPlain())
         .map(reported -> Sentences.clause(new Reason.Reported(node.name(), reported), style));
   }
 
@@ -224,15 +221,10 @@ public final class OnDemandExplanation implements DecisionExplanation {
 
   @Override
   public DecisionExplanation inPlainWords(@Nullable Instant start, List<Decision> before) {
-    if (start != null || !before.isEmpty()) {
-      return inStyle(new Style(true, start), before);
-    }
-    OnDemandExplanation known = withDates;
-    if (known == null) {
-      known = inStyle(Style.PLAIN, List.of());
-      withDates = known;
-    }
-    return known;
+    Style other = new Style(true, start);
+    return other.equals(style) && before.isEmpty() && earlier.isEmpty()
+        ? this
+        : inStyle(other, before);
   }
 
   private OnDemandExplanation inStyle(Style other, List<Decision> before) {
@@ -297,6 +289,18 @@ public final class OnDemandExplanation implements DecisionExplanation {
   @Override
   public Optional<SubjectExplanation> explainBriefly(String name) {
     return ofWholeCluster().explain(name, false);
+  }
+
+  @Override
+  public Set<String> primitivesBehind(String name) {
+    Stream<String> failed =
+        answer(name).stream()
+            .flatMap(answer -> context().citations.referencesOf(answer.reason()).stream())
+            .filter(reference -> reference.kind() == StateReference.Kind.FAILURES)
+            .map(reference -> InstanceName.primitiveOf(reference.owner()));
+    return Stream.concat(
+            context().primitivesNamed(name).stream().map(ResourceAssessment::baseName), failed)
+        .collect(Collectors.toSet());
   }
 
   @Override

@@ -102,6 +102,13 @@ final class PastEventFinder {
         .orElse("");
   }
 
+  /** Returns the node on which a primitive ran until that was lost, or on which it still runs. */
+  Optional<String> findLastNode(ResourceAssessment primitive) {
+    return findLocation(primitive, Role.STARTED)
+        .filter(last -> last.departure() == null || last.departure() == MoveCause.NODE_LOST)
+        .map(Location::node);
+  }
+
   /** Adds to the hold of a stopped primitive what has stopped it, because a hold stops nothing. */
   Reason addStop(Reason hold, ResourceAssessment primitive) {
     Location last = findLocation(primitive, Role.STARTED).orElse(null);
@@ -304,8 +311,7 @@ final class PastEventFinder {
 
   /** Whether another node is lost and not fenced, but the resource has never left its own. */
   private boolean isUnrelatedLoss(Reason obstacles, Location location, String node) {
-    return context.style.isPlain()
-        && location.node().equals(node)
+    return location.node().equals(node)
         && location.moves().isEmpty()
         && obstacles
             .all()

@@ -310,7 +310,7 @@ final class PlacementExplainer {
     int order = chosen.total().compareTo(next.total());
     if (order != 0) {
       return order > 0
-          ? context.scores.compare(Contest.PLACEMENT, chosen, next)
+          ? context.health.addRival(context.scores.compare(Contest.PLACEMENT, chosen, next), rival)
           : context.scores.compare(Contest.WAITING, next, chosen);
     }
     NodeCriterion criterion = context.scoreOf(primitive.id(), rival).tieBreak();

@@ -133,6 +133,7 @@ final class PromotionExplainer {
 
   private boolean staysPromoted(Candidate candidate) {
     return isChosen(candidate)
+        && context.onlineNodes.contains(nodeName(candidate))
         && instance(candidate)
             .primitives()
             .anyMatch(each -> each.roles().get(nodeName(candidate)) == Role.PROMOTED)
@@ -362,6 +363,7 @@ final class PromotionExplainer {
       if (candidates.stream().noneMatch(each -> each.node().equals(node.id()))) {
         obstacles()
             .findWithoutInstance(clone, node)
+            .map(reason -> obstacles().addMark(reason, clone, node))
             .ifPresent(reason -> byNode.put(node.name(), reason));
       }
     }
@@ -405,8 +407,18 @@ final class PromotionExplainer {
       return StopReason.stopped(
           new Pair(Condition.SEARCH_INCOMPLETE, Joint.ASIDE, explainObstacles(clone, explained)));
     }
-    return findSharedDependency(clone, explained)
+    return findPrimaryLostInMaintenance(clone)
+        .or(() -> findSharedDependency(clone, explained))
         .orElseGet(() -> StopReason.stopped(explainObstacles(clone, explained)));
+  }
+
+  private Optional<StopReason> findPrimaryLostInMaintenance(ResourceAssessment clone) {
+    return context.decision.assessment().nodes().stream()
+        .filter(node -> clone.maintenance() && !node.online() && node.uncleanReason() != null)
+        .filter(node -> !context.isFenced(node))
+        .filter(node -> !findPromotedNodes(clone, Set.of(node.name())).isEmpty())
+        .findFirst()
+        .map(node -> StopReason.stopped(context.fencing.explain(node, false)));
   }
 
   private Reason explainPlanned(ResourceAssessment clone, Candidate candidate) {
@@ -456,8 +468,13 @@ final class PromotionExplainer {
 
   private StopReason explainBlocked(Candidate candidate, Set<String> explained) {
     List<ResourceAssessment> primitives = instance(candidate).primitives().toList();
+    NodeAssessment node = context.node(candidate.node()).orElseThrow();
+    boolean isHeldOnLostNode = !node.online() && primitives.get(0).activeOn().contains(node.name());
+    if (isHeldOnLostNode && node.uncleanReason() != null) {
+      return StopReason.stopped(context.fencing.explain(node, false));
+    }
     return primitives.stream()
-        .filter(each -> !context.isRunningSoon(each))
+        .filter(each -> isHeldOnLostNode || !context.isRunningSoon(each))
         .findFirst()
         .map(stopped -> context.stopped.explain(stopped, explained))
         .orElseGet(() -> context.blocked.explain(primitives.get(0), Role.PROMOTED, explained));

@@ -77,6 +77,19 @@ final class PromotionObstacleFinder {
                 .advising(findRemedyForMark(clone, name, candidate)));
   }
 
+  /** Adds to the obstacle of a node in standby that it would not be promoted afterwards either. */
+  Reason addMark(Reason obstacle, ResourceAssessment resource, NodeAssessment node) {
+    boolean isMarked =
+        node.standby()
+            && resource
+                .primitives()
+                .map(each -> IneligibilityAttribute.of(each.baseName()))
+                .anyMatch(context.attributesOf(node)::containsKey);
+    return isMarked
+        ? new Reason.Noted(obstacle, List.of(Reason.Condition.ALSO_NOT_ELIGIBLE))
+        : obstacle;
+  }
+
   private static boolean hasTerm(Candidate candidate, String reason) {
     return candidate.terms().stream()
         .anyMatch(term ->

@@ -43,8 +43,6 @@ import java.util.stream.Stream;
 /** Explains why a resource runs where it does, or why it does not run. */
 final class ResourceExplainer {
   private static final int MAX_PARTS = 20;
-  private static final Set<State> RUNNING =
-      Set.of(State.RUNS, State.RUNS_PARTLY, State.PROMOTED, State.UNPROMOTED);
 
   private final ExplanationContext context;
   private final String name;
@@ -128,19 +126,18 @@ final class ResourceExplainer {
   /** Returns the first sentence. That a running resource is sick matters more than its place. */
   Answer answer() {
     Answer place = answerAboutPlace();
-    Optional<Reason> restart =
-        RUNNING.contains(place.state())
-            ? context.checks.findRestart(name, primitives)
-            : Optional.empty();
-    if (restart.isEmpty()) {
-      return withRedNodes(place.because(context.relatedRules.addTo(place.reason())));
-    }
-    Reason present = place.reason() instanceof Arrived arrived ? arrived.reason() : place.reason();
-    Reason reason =
-        present.all().anyMatch(Condition.ALL_INSTANCES_RUN::equals)
-            ? restart.get()
-            : new Pair(restart.get(), Joint.ASIDE, present);
-    return new Answer(name, place.state(), place.names(), reason, place.needsChange());
+    Answer withEvent = new OutageStartFinder(context).addTo(place, main);
+    return new ImpairmentFinder(context, name, primitives)
+        .addTo(findFailedPrimary(place).orElse(withEvent));
+  }
+
+  /** Finds a promoted instance that has failed, and keeps its role only because it is held. */
+  private Optional<Answer> findFailedPrimary(Answer place) {
+    return primitives.stream()
+        .filter(each -> place.state() == State.PROMOTED && context.isPromotedNext(each.id()))
+        .filter(each -> each.failed() && context.isActive(each))
+        .findFirst()
+        .map(context.active::explain);
   }
 
   /** Returns the first sentence. If it is about a member of the subject, it names the group. */
@@ -158,21 +155,6 @@ final class ResourceExplainer {
         runsTogether ? name : SubjectExplanation.describeMember(answer.subject(), name);
     return new Answer(
         subject, answer.state(), answer.names(), answer.reason(), answer.needsChange());
-  }
-
-  /** Adds that the resource stays on a node whose health is red. */
-  private Answer withRedNodes(Answer answer) {
-    if (answer.state() != State.RUNS && answer.state() != State.PROMOTED) {
-      return answer;
-    }
-    List<String> red =
-        answer.names().get(0).stream()
-            .filter(node -> context.nodeNamed(node).filter(NodeAssessment::isRed).isPresent())
-            .toList();
-    Reason unhealthy = new Reason.About(Reason.Topic.UNHEALTHY, red);
-    return red.isEmpty()
-        ? answer
-        : answer.because(new Pair(answer.reason(), Joint.ALTHOUGH, unhealthy));
   }
 
   /**
@@ -273,41 +255,11 @@ final class ResourceExplainer {
         : List.of();
   }
 
-  /** Returns why a primitive gets a task on a node; empty if the task changes no role. */
-  Optional<Reason> explainTask(Task task, String node) {
-    Optional<ResourceAssessment> clone = context.findPromotableClone(name);
-    return switch (task) {
-      case START, MIGRATE_FROM -> Optional.of(explainStart(node));
-      case STOP, MIGRATE_TO ->
-          Optional.of(
-              isExtraCopy(node) ? Condition.EXTRA_COPY : explainDeparture(Role.STARTED, node));
-      case PROMOTE ->
-          clone.flatMap(
-              it -> context.promotions.explainChoice(it, context.nodeNamed(node).orElseThrow()));
-      case DEMOTE ->
-          Optional.of(context.past.findTrigger(main).orElse(explainDeparture(Role.PROMOTED, node)));
-      default -> Optional.empty();
-    };
-  }
-
   boolean isExtraCopy(String node) {
     Optional<String> id = context.nodeNamed(node).map(NodeAssessment::id);
     return primitives.stream()
         .flatMap(each -> context.factsAbout(each.id(), ForeignCopy.class, ForeignCopy::resource))
         .anyMatch(copy -> id.filter(copy.node()::equals).isPresent());
-  }
-
-  private Reason explainStart(String node) {
-    if (main.activeOn().isEmpty()) {
-      ResourceAssessment root = context.outermost(main);
-      return root.kind() == ResourceKind.CLONE
-          ? Reason.Topic.LACKS_INSTANCE.of(root.id())
-          : context.placements.explain(main, node);
-    }
-    String source = main.activeOn().get(0);
-    return context.onlineNodes.contains(source)
-        ? explainDeparture(Role.STARTED, source)
-        : Reason.Topic.WAS_LOST.of(source);
   }
 
   /** Returns why the resource leaves a node, or gives up its role there and takes it again. */

@@ -149,7 +149,7 @@ final class ScoreReader {
             ? List.of(Condition.NOT_SET)
             : location
                 .map(AppliedLocation::condition)
-                .orElseGet(() -> context.facts.findHealth(cause));
+                .orElseGet(() -> context.health.findNotes(cause));
     Factor factor = new Factor(origin, name, "", List.of(), context.outermost(resource).id());
     return new Part(factor, key, notes, term.score(), List.of(cause));
   }

@@ -36,6 +36,7 @@ import dev.drover.model.plan.StateReference.Kind;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.NodeState;
 import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -155,12 +156,33 @@ final class StoppedResourceExplainer {
   /** Returns the first sentence about a primitive that does not run. */
   Answer answer(ResourceAssessment primitive) {
     StopReason stopped = explain(primitive);
-    return new Answer(
-        context.hasActiveInstance(primitive) ? primitive.id() : primitive.baseName(),
-        stopped.isStarting() ? State.STARTING : State.STOPPED,
-        List.of(),
-        stopped.reason(),
-        !stopped.isStarting());
+    String subject = context.hasActiveInstance(primitive) ? primitive.id() : primitive.baseName();
+    if (stopped.isStarting()) {
+      return new Answer(subject, State.STARTING, List.of(), stopped.reason(), false);
+    }
+    boolean mayStillRun =
+        (stopped.reason().bare() instanceof Via via && via.link() == Link.MAY_STILL_RUN)
+            || (stopped.reason().bare() instanceof Reason.About about
+                && about.topic() == Topic.LEFT_RUNNING);
+    Optional<Reason> unknown =
+        mayStillRun ? Optional.of(stopped.reason()) : addUnfencedNode(primitive, stopped.reason());
+    State state = unknown.isPresent() ? State.UNKNOWN : State.STOPPED;
+    return new Answer(subject, state, List.of(), unknown.orElse(stopped.reason()), true);
+  }
+
+  /** Without fencing, the rules assume that a lost node runs nothing. Nobody has confirmed that. */
+  private Optional<Reason> addUnfencedNode(ResourceAssessment primitive, Reason obstacles) {
+    return context
+        .past
+        .findLastNode(primitive)
+        .flatMap(context::nodeNamed)
+        .filter(node -> !node.online() && context.fencing.isDisabled())
+        .filter(node -> context.reportOf(node).filter(NodeState::wasLost).isPresent())
+        .map(node ->
+            new Pair(
+                Link.MAY_STILL_RUN.to(node.name(), context.fencing.findObstacle(node)),
+                Joint.ASIDE,
+                obstacles));
   }
 
   /** Returns the same for reports. */
@@ -171,11 +193,16 @@ final class StoppedResourceExplainer {
         answer.subject(),
         Sentences.reasonOf(answer, context.style),
         !answer.needsChange(),
-        false);
+        false,
+        answer.state() == State.UNKNOWN);
   }
 
   /** Returns the reason why a primitive does not run, and other ones that are true as well. */
-  Stream<Reason> findAll(ResourceAssessment primitive, Reason first) {
+  Stream<Reason> findAll(ResourceAssessment primitive) {
+    return findAll(primitive, explain(primitive).reason());
+  }
+
+  private Stream<Reason> findAll(ResourceAssessment primitive, Reason first) {
     boolean isPlaced = context.placedNode(primitive.id()).isPresent();
     Stream<Reason> ofProvider =
         first.bare() instanceof Via via
@@ -422,6 +449,7 @@ final class StoppedResourceExplainer {
       context
           .obstacles
           .find(primitive.id(), node)
+          .map(reason -> new PromotionObstacleFinder(context).addMark(reason, primitive, node))
           .ifPresent(reason -> reasons.put(node.name(), reason));
     }
     Reason obstacles = context.obstacles.combine(primitive, reasons, keepsEvents);

@@ -74,6 +74,19 @@ public sealed interface MemberRequest {
     }
   }
 
+  /**
+   * Asks for the last lines of a unit in the journal.
+   *
+   * @param until the time of the last line, in seconds since 1970; 0 for the present
+   */
+  @Verb("member-journal")
+  record ReadJournal(String node, String unit, long until) implements Addressed {
+    @Override
+    public Map<String, String> arguments() {
+      return Map.of(NODE, node, "unit", unit, "until", Long.toString(until));
+    }
+  }
+
   /** Asks for the milliseconds since the machine has booted; 0 if they are unknown. */
   @Verb("member-uptime")
   record ShowUptime() implements NodeQuestion {}

@@ -17,6 +17,7 @@ import dev.drover.protocol.MemberRequest.ListCheckStates;
 import dev.drover.protocol.MemberRequest.ListInstalledAgents;
 import dev.drover.protocol.MemberRequest.ReadBlockTime;
 import dev.drover.protocol.MemberRequest.ReadClock;
+import dev.drover.protocol.MemberRequest.ReadJournal;
 import dev.drover.protocol.MemberRequest.ReadMetadata;
 import dev.drover.protocol.MemberRequest.RecordDeviceTest;
 import dev.drover.protocol.MemberRequest.ShowCondition;
@@ -49,6 +50,13 @@ public final class MemberRequests {
     add(ReadMetadata.class, sent -> new ReadMetadata(sent.getOrDefault("agent", "")));
     add(FindAutostarted.class, sent -> new FindAutostarted(nodeIn(sent), namesIn(sent)));
     add(DescribeUnits.class, sent -> new DescribeUnits(nodeIn(sent), namesIn(sent)));
+    add(
+        ReadJournal.class,
+        sent ->
+            new ReadJournal(
+                nodeIn(sent),
+                sent.getOrDefault("unit", ""),
+                Long.parseLong(sent.getOrDefault("until", "0"))));
     add(ShowUptime.class, sent -> new ShowUptime());
     add(ReadClock.class, sent -> new ReadClock(nodeIn(sent)));
     add(FindReadableSecrets.class, sent -> new FindReadableSecrets(namesIn(sent)));

@@ -1010,6 +1010,12 @@ public sealed interface OperatorRequest {
     }
   }
 
+  /** Shows the last lines in the journal of the failed units that explain a resource or node. */
+  @Verb(ShowJournal.VERB)
+  record ShowJournal(String subject) implements OperatorRequest {
+    public static final String VERB = "why-journal";
+  }
+
   /** Lists the decisions that the receiving member has recorded since a time. */
   record ListRecordings(String member, Instant since) implements OperatorRequest {
     public static final String VERB = "recording-list";

@@ -172,12 +172,10 @@ public final class DecisionReasons {
                     || words.contains(action.task().text())
                     || action.resource() == null);
     return decisions.stream()
-        .flatMap(decision -> {
-          DecisionExplanation plain = decision.explanation().inPlainWords(null, List.of());
-          return decision.transition().executedActions().stream()
-              .filter(isMeant)
-              .flatMap(action -> plain.explainAction(action).stream());
-        });
+        .flatMap(decision ->
+            decision.transition().executedActions().stream()
+                .filter(isMeant)
+                .flatMap(action -> decision.explanation().explainAction(action).stream()));
   }
 
   /** Returns whether a reason contains the words, in upper or lower case. */

@@ -292,11 +292,14 @@ public final class ScenarioSimulator {
         world
             .pair()
             .findWait(partition)
-            .map(wait -> wait.toProblem(world.pair().partnerOf(partition.members().get(0))))
             .map(wait ->
                 decision.withExplanation(
                     new WaitingPairExplanation(
-                        decision.explanation(), decision.assessment(), wait)))
+                        decision.explanation(),
+                        decision.assessment(),
+                        wait,
+                        world.pair().partnerOf(partition.members().get(0)),
+                        partition.state().status().memory())))
             .orElse(decision);
     return new PartitionView(partition.members(), partition.state(), explained);
   }

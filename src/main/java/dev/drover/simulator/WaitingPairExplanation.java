@@ -1,8 +1,10 @@
 package dev.drover.simulator;
 
+import dev.drover.explanation.WaitingService;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.fact.MoveCause;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
@@ -10,10 +12,13 @@ import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation;
+import dev.drover.model.status.ClusterMemory;
+import dev.drover.simulator.cluster.PairObstacle;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,13 +29,20 @@ import org.jspecify.annotations.Nullable;
 public final class WaitingPairExplanation implements DecisionExplanation {
   private final DecisionExplanation byRules;
   private final ClusterAssessment assessment;
-  private final ClusterProblem obstacle;
+  private final PairObstacle obstacle;
+  private final String partner;
+  private final ClusterMemory memory;
 
   WaitingPairExplanation(
-      DecisionExplanation byRules, ClusterAssessment assessment, ClusterProblem obstacle) {
+      DecisionExplanation byRules, ClusterAssessment assessment,
+      PairObstacle obstacle,
+      String partner,
+      ClusterMemory memory) {
     this.byRules = byRules;
     this.assessment = assessment;
     this.obstacle = obstacle;
+    this.partner = partner;
+    this.memory = memory;
   }
 
   /** Returns what the rules alone say. */
@@ -52,7 +64,9 @@ public final class WaitingPairExplanation implements DecisionExplanation {
   public Stream<String> sentencesAbout(String name) {
     return Stream.of(
             findAnswer(name).stream(),
-            findWait(name).map(StoppedResource::sentence).stream(),
+            findWait(name).stream()
+                .flatMap(part -> Stream.of(part, because(part, obstacle.sentence())))
+                .map(StoppedResource::sentence),
             byRules.sentencesAbout(name))
         .flatMap(sentences -> sentences);
   }
@@ -74,7 +88,12 @@ public final class WaitingPairExplanation implements DecisionExplanation {
 
   @Override
   public DecisionExplanation withFencingErrors(Map<String, String> errors) {
-    return new WaitingPairExplanation(byRules.withFencingErrors(errors), assessment, obstacle);
+    return new WaitingPairExplanation(byRules.withFencingErrors(errors), assessment, obstacle, partner, memory);
+  }
+
+  @Override
+  public Set<String> primitivesBehind(String name) {
+    return byRules.primitivesBehind(name);
   }
 
   @Override
@@ -100,26 +119,47 @@ public final class WaitingPairExplanation implements DecisionExplanation {
 
   @Override
   public DecisionExplanation inPlainWords(@Nullable Instant start, List<Decision> earlier) {
-    return new WaitingPairExplanation(byRules.inPlainWords(start, earlier), assessment, obstacle);
+    return new WaitingPairExplanation(byRules.inPlainWords(start, earlier), assessment, obstacle, partner, memory);
   }
 
   private StoppedResource withWait(StoppedResource stopped) {
     return stopped.isStarting()
         ? new StoppedResource(
-            stopped.resource(), stopped.name(), obstacle.cause(), false, stopped.lacksPromotion())
+            stopped.resource(),
+            stopped.name(),
+            obstacle.describeWait(partner),
+            false,
+            stopped.lacksPromotion(),
+            !stopped.lacksPromotion() && ranOnPartner(stopped.resource()))
         : stopped;
+  }
+
+  private boolean ranOnPartner(String primitive) {
+    ClusterMemory.Location last = memory.locations().get(primitive);
+    return last != null
+        && last.node().equals(partner)
+        && (last.departure() == null || last.departure() == MoveCause.NODE_LOST);
+  }
+
+  private static StoppedResource because(StoppedResource stopped, String reason) {
+    return new StoppedResource(
+        stopped.resource(), stopped.name(), reason, false, stopped.lacksPromotion());
   }
 
   private SubjectExplanation withWait(SubjectExplanation explanation) {
     return findAnswer(explanation.subject())
-        .map(answer -> explanation.withOnlySentence(answer, obstacle.remedy()))
+        .map(answer -> explanation.withOnlySentence(answer, obstacle.toProblem(partner).remedy()))
         .orElse(explanation);
   }
 
   private Optional<String> findAnswer(String name) {
     return findWait(name)
         .map(part -> assessment.namesGroup(name) ? part.asMemberOf(name) : part)
-        .map(StoppedResource::sentence);
+        .map(StoppedResource::sentence)
+        .or(() ->
+            Optional.of(WaitingService.of(name, assessment))
+                .filter(WaitingService::hasFailed)
+                .map(failed -> failed.describeWait(List.of(), obstacle.describeWait(partner))));
   }
 
   /** Returns the part of a resource that only the wait keeps from starting or promoting. */

@@ -138,7 +138,7 @@ class ParameterReloadTest {
     fixture.finishOperations();
     assertEquals(
         List.of(
-            "replica on a: reload-agent requested (resource definition change)",
+            "replica on a: reload-agent requested (its parameters have changed)",
             "replica on a: reload-agent succeeded",
             "replica on a: monitor requested",
             "replica on a: monitor succeeded"),
@@ -158,7 +158,7 @@ class ParameterReloadTest {
     fixture.finishOperations();
     assertEquals(
         List.of(
-            "replica on a: reload-agent requested (resource definition change)",
+            "replica on a: reload-agent requested (its parameters have changed)",
             "replica on a: reload-agent succeeded"),
         fixture.events);
     assertEquals(Task.PROMOTE, lastRecord("replica").operation());

@@ -300,7 +300,7 @@ class DecisionExplanationTest {
         .then("fence-device-fails: power", "loses-power: n1")
         .assertWhy(
             "web",
-            "web does not run yet: n1 has to be fenced first, because peer is no longer part of the cluster, but 2 attempts with power have failed.");
+            "web does not run yet: n1 has to be fenced first, because it does not answer, but 2 attempts with power have failed.");
   }
 
   @Test
@@ -312,7 +312,7 @@ class DecisionExplanationTest {
         .then("fence-device-fails: power", "loses-power: n1")
         .assertWhy(
             "web",
-            "web does not run: n1 has to be fenced, because peer is no longer part of the cluster, but 2 attempts with power have failed, and n2 is in standby.");
+            "web does not run: n1 has to be fenced, because it does not answer, but 2 attempts with power have failed, and n2 is in standby.");
   }
 
   @Test
@@ -462,7 +462,7 @@ class DecisionExplanationTest {
         .then("fence-device-fails: power", "loses-power: n1")
         .assertWhy(
             "n1",
-            "n1 has to be fenced, because peer is no longer part of the cluster, but 2 attempts with power have failed.");
+            "n1 has to be fenced, because it does not answer, but 2 attempts with power have failed.");
   }
 
   @Test

@@ -178,7 +178,7 @@ class PastMovesTest {
     String group = cluster("{group: g, members: [{a, options: {migration-threshold: 1}}, {b}]}");
     assertThat(why(after(group, "loses-power: n1"), "b"))
         .isEqualTo(
-            "b runs on n2: n1 was fenced at TIME, because peer is no longer part of the cluster.");
+            "b runs on n2: n1 was fenced at TIME, because it did not answer.");
     assertThat(why(after(group, A_FAILS), "b"))
         .isEqualTo(
             "b runs on n2: it follows a: its monitor on n1 failed (not running; migration-threshold=1).");

@@ -39,6 +39,10 @@ class MemberRequestTest {
         Map.of("#node", "a", "web", "systemd:web"));
     assertSentAs(new MemberRequest.HasReach("a"), "member-has-reach", Map.of("#node", "a"));
     assertSentAs(new MemberRequest.ReadClock("a"), "member-clock", Map.of("#node", "a"));
+    assertSentAs(
+        new MemberRequest.ReadJournal("a", "web.service", 7),
+        "member-journal",
+        Map.of("#node", "a", "unit", "web.service", "until", "7"));
     assertSentAs(new MemberRequest.ListCheckStates(), "member-check-states", Map.of());
     assertSentAs(
         new MemberRequest.ReadBlockTime("time"),

@@ -164,6 +164,7 @@ class OperatorRequestTest {
               "outage-plan {command=node-stop, nodes=a}",
               new OperatorRequest.PredictOutages(
                   new StopNodes(List.of("a"), false, false).encode())),
+          entry("why-journal {subject=web}", new OperatorRequest.ShowJournal("web")),
           entry("state-export {}", new ExportState()),
           entry("fence-test {device=power}", new TestDevice("power")));
 

@@ -1,5 +1,6 @@
 package dev.drover.analysis.diagnosis;
 
+import dev.drover.analysis.observation.AwaitedReturn;
 import dev.drover.analysis.observation.ClusterObservation;
 import dev.drover.analysis.observation.ClusterObservation.OtherNode;
 import dev.drover.analysis.observation.NodeCondition;
@@ -9,9 +10,13 @@ import dev.drover.controller.gate.LostChanges;
 import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
+import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.fact.AgentTrait;
 import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.ProblemText;
 import dev.drover.model.problem.Remedy;
@@ -157,14 +162,41 @@ final class MembershipProblems extends ProblemSearch {
           "%s was shut down at %s".formatted(name, AssessmentReport.date(since)),
           RemedyKind.START_AFTER_SHUTDOWN.of(name).followedBy(replace));
     } else {
-      String addresses = node.isWorkerNode() ? "" : " at " + ProblemText.join(node.addresses());
-      error(
-          ProblemId.NODE_UNREACHABLE,
-          name,
-          "%s has been unreachable%s since %s"
-              .formatted(name, addresses, AssessmentReport.date(since)),
-          RemedyKind.POWER_ON.of(name).followedBy(replace));
+      addUnreachableNode(node, RemedyKind.POWER_ON.of(name).followedBy(replace));
     }
+  }
+
+  private void addUnreachableNode(OtherNode node, Remedy remedyIfOff) {
+    String name = node.name();
+    String addresses = node.isWorkerNode() ? "" : " at " + ProblemText.join(node.addresses());
+    String text =
+        "%s has been unreachable%s since %s"
+            .formatted(name, addresses, AssessmentReport.date(node.lastChange()));
+    AwaitedReturn awaited = node.awaitedReturn();
+    if (awaited == null) {
+      error(ProblemId.NODE_UNREACHABLE, name, text, remedyIfOff);
+      return;
+    }
+    boolean isOn = awaited.daemon() != null;
+    error(
+        ProblemId.NODE_UNREACHABLE,
+        name,
+        "%s%s, and %s at %s unless it returns"
+            .formatted(
+                text,
+                isOn ? " (its machine answers, but its daemon " + awaited.daemon() + ")" : "",
+                isFencedOnceLost(name) ? "will be fenced" : "will count as lost",
+                AssessmentReport.date(awaited.deadline())),
+        isOn ? RemedyKind.READ_LOG.of(name) : remedyIfOff);
+  }
+
+  private boolean isFencedOnceLost(String node) {
+    ClusterAssessment assessment = observation.decision().assessment();
+    Votes votes = observation.votes();
+    return assessment.findNode(node).filter(found -> !found.maintenance()).isPresent()
+        && assessment.management() != ManagementMode.MAINTENANCE
+        && !SafeToRunTwice.isFencingDisabled(observation.state().configuration())
+        && (votes.present() >= votes.majority() || votes.expected() == 2);
   }
 
   private boolean wasFencedAfter(Instant time, String node) {

@@ -63,8 +63,17 @@ public record ClusterObservation(
    * Another node, and the links to it.
    *
    * @param addresses the addresses of the node; empty for a worker node, which connects by itself
+   * @param awaitedReturn null unless the node is unreachable, and is not lost yet
    */
-  public record OtherNode(String name, List<String> addresses, List<LinkState> links) {
+  public record OtherNode(
+      String name,
+      List<String> addresses,
+      List<LinkState> links,
+      @Nullable AwaitedReturn awaitedReturn) {
+    public OtherNode(String name, List<String> addresses, List<LinkState> links) {
+      this(name, addresses, links, null);
+    }
+
     public boolean isMissing() {
       return links.stream().noneMatch(LinkState::isUp);
     }

@@ -1,5 +1,6 @@
 package dev.drover.cli.common;
 
+import dev.drover.explanation.reason.Sentences;
 import dev.drover.format.PrintableText;
 import dev.drover.format.report.DecisionJson;
 import dev.drover.format.report.JsonObjectWriter;
@@ -45,7 +46,9 @@ public final class HistoryReport {
     summary
         .changes()
         .forEach(change ->
-            lines.add(change.text() + (change.reason() == null ? "" : ": " + change.reason())));
+            lines.add(
+                change.text()
+                    + (change.reason() == null ? "" : ": " + Sentences.ofReported(change.reason()))));
     if (summary.changeCount() > lines.size()) {
       lines.add("and %d more".formatted(summary.changeCount() - lines.size()));
     }

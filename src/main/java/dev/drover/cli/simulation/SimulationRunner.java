@@ -269,8 +269,7 @@ final class SimulationRunner {
   private static Result shorten(Result full, SimulatedDecision simulated) {
     DecisionExplanation after =
         Objects.requireNonNull(simulated.decisionAfter())
-            .explanation()
-            .inPlainWords(null, List.of());
+            .explanation();
     return new Result(
         TextDecision.of(simulated),
         () -> StoppedResourceReport.of(after.stoppedResources()),

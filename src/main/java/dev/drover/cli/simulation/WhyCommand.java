@@ -1,5 +1,6 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.HistoryReport;
@@ -22,7 +23,9 @@ import dev.drover.loading.StatePositionReader;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ExplainSubject;
+import dev.drover.protocol.OperatorRequest.ShowJournal;
 import dev.drover.recording.RecordingFolder;
 import dev.drover.recording.RecordingSummary;
 import dev.drover.replay.LoadedRecording;
@@ -30,6 +33,7 @@ import dev.drover.replay.UnpackedArchives;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
+import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.PairObstacle;
 import dev.drover.simulator.page.ScenarioNarrator;
@@ -62,7 +66,7 @@ import picocli.CommandLine.Spec;
     name = "why",
     description = {
       "Explain the state of a resource or node.",
-      "For a resource: why it runs or is promoted where it is, or not at all, and what would change that. For a node: why it was or has to be fenced, or is unavailable or empty.",
+      "For a resource: why it runs or is promoted where it is, or not at all, and what would change that. If it is in trouble, that comes first, and the last lines of a failed unit's journal follow. For a node: why it was or has to be fenced, or is unavailable or empty.",
       "Without a file, the command asks the running cluster. It also explains anything that `drover simulate` reads, such as a CIB, a cluster file, a scenario or a report."
     },
     footer = {
@@ -170,7 +174,28 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
     if (spec.commandLine().getParseResult().hasMatchedOption("--scenario")) {
       throw new ParameterException(spec.commandLine(), "`--scenario` requires a feature file");
     }
-    return site.createSender().sendAndPrint(new ExplainSubject(subject, form()));
+    return askCluster();
+  }
+
+  private int askCluster() throws IOException, InputException {
+    CommandSender sender = site.createSender();
+    int exitCode = sender.sendAndPrint(new ExplainSubject(subject, form()));
+    if (exitCode == ExitCode.OK.number() && !output.isJson()) {
+      printJournals(sender);
+    }
+    return exitCode;
+  }
+
+  /** The answer is complete without them, and the role {@code read} gets none. */
+  private void printJournals(CommandSender sender) {
+    try {
+      CommandResponse journals = sender.send(new ShowJournal(subject));
+      if (journals.succeeded() && !journals.text().isEmpty()) {
+        print("\n" + PrintableText.of(journals.text()).stripTrailing());
+      }
+    } catch (IOException unreachable) {
+      sender.warn("no journal was read: " + unreachable.getMessage());
+    }
   }
 
   private ReportForm form() {
@@ -205,11 +230,7 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
     SubjectExplanation explanation =
         DecisionTimeLimit.decideOffline(() ->
             explanationOf(
-                forOutput(
-                    observed
-                        .observe(loaded.scheduler())
-                        .decide(loaded.recording().state(), loaded.time()),
-                    List.of())));
+                observed.observe(loaded.scheduler()).decide(loaded.recording().state(), loaded.time())));
     if (output.isJson()) {
       print(
           JsonObjectWriter.toJsonWithInlineLists(
@@ -285,22 +306,25 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
   /** Explains the end of some steps, as each partition sees it. */
   private void explain(Scenario scenario, List<StepReport> steps, StatePositionFinder positions) {
     ScenarioNarrator narrator = new ScenarioNarrator(scenario, steps);
+    List<Decision> earlier =
+        steps.stream().flatMap(step -> step.rounds().stream()).map(DecisionRound::decision).toList();
     List<PartitionView> views = steps.get(steps.size() - 1).views();
     for (PartitionView view : views) {
       if (views.size() > 1) {
         print(ScenarioNarrator.introduceView(view.members()) + ":");
       }
-      print(output.isJson() ? view.decision() : narrator.inPlainWords(view.decision()), positions);
+      // Programs get dates in place of the scenario's clock.
+      print(
+          output.isJson() ? after(earlier, view.decision()) : narrator.inPlainWords(view.decision()),
+          positions);
     }
     if (form() == ReportForm.TEXT) {
       print("\nDowntime: " + ScenarioNarrator.describeDowntime(steps));
     }
   }
 
-  private Decision forOutput(Decision decision, List<Decision> earlier) {
-    return output.isJson()
-        ? decision
-        : decision.withExplanation(decision.explanation().inPlainWords(null, earlier));
+  private static Decision after(List<Decision> earlier, Decision decision) {
+    return decision.withExplanation(decision.explanation().inPlainWords(null, earlier));
   }
 
   /**
@@ -313,13 +337,13 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
     boolean hasHistory =
         state.status().nodes().stream().anyMatch(node -> !node.history().isEmpty());
     if (hasHistory) {
-      return forOutput(decision, List.of());
+      return decision;
     }
     ClusterState ready = HandoverPreview.afterWaits(state, decision);
     Decision starts = ready.equals(state) ? decision : scheduler.decide(ready, now);
-    return forOutput(
-        scheduler.decide(TransitionPreview.create(ready, starts, List.of(), now).stateAfter(), now),
-        List.of(starts));
+    return after(
+        List.of(starts),
+        scheduler.decide(TransitionPreview.create(ready, starts, List.of(), now).stateAfter(), now));
   }
 
   /** Simulates a scenario until the end of the selected step. */

@@ -2,6 +2,7 @@ package dev.drover.controller.dispatch;
 
 import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.executor.AgentResult;
+import dev.drover.explanation.reason.Sentences;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;
 import dev.drover.model.signer.HandoverWait;
@@ -62,7 +63,7 @@ public record EventLine(
   public static EventLine operationRequested(
       PlannedOperation operation, @Nullable String reason, LeaderToken decision) {
     return new EventLine(
-        subject(operation) + " requested" + details(reason), false, decision, operation, null);
+        subject(operation) + " requested" + details(inPlainWords(reason)), false, decision, operation, null);
   }
 
   /** Describes an operation that the safety gate keeps from starting on a node. */
@@ -156,7 +157,11 @@ public record EventLine(
   }
 
   public static String fencingRequested(FencingAssignment fencing, @Nullable String reason) {
-    return subject(fencing) + " requested" + details(fencing.action(), reason);
+    return subject(fencing) + " requested" + details(fencing.action(), inPlainWords(reason));
+  }
+
+  private static @Nullable String inPlainWords(@Nullable String reason) {
+    return reason == null ? null : Sentences.ofReported(reason);
   }
 
   public static String fencingFinished(

@@ -11,6 +11,7 @@ import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.SecretFiles;
 import dev.drover.executor.StartGuards;
 import dev.drover.executor.local.AutostartFinder;
+import dev.drover.executor.systemd.UnitJournal;
 import dev.drover.model.AgentId;
 import dev.drover.model.guard.GuardedService;
 import dev.drover.model.status.Autostarts;
@@ -33,12 +34,14 @@ import dev.drover.protocol.MemberRequest.ListInstalledAgents;
 import dev.drover.protocol.MemberRequest.NodeQuestion;
 import dev.drover.protocol.MemberRequest.ReadBlockTime;
 import dev.drover.protocol.MemberRequest.ReadClock;
+import dev.drover.protocol.MemberRequest.ReadJournal;
 import dev.drover.protocol.MemberRequest.ReadMetadata;
 import dev.drover.protocol.MemberRequest.ShowUptime;
 import dev.drover.protocol.MemberRequest.TryCheck;
 import dev.drover.protocol.ResponseData;
 import dev.drover.protocol.TypedResults;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +64,7 @@ public final class AgentQuestionHandler {
   private final @Nullable InstalledAgents installedAgents;
   private final ResourceAgent resourceAgent;
   private final @Nullable AutostartFinder autostartFinder;
+  private final UnitJournal unitJournal;
   private final StartGuards startGuards;
   private final CheckQuestionHandler checks;
   private final ExaminationService examinations;
@@ -77,6 +81,7 @@ public final class AgentQuestionHandler {
       @Nullable InstalledAgents installedAgents,
       ResourceAgent resourceAgent,
       @Nullable AutostartFinder autostartFinder,
+      UnitJournal unitJournal,
       StartGuards startGuards,
       ExaminationService examinations) {
     this.examinations = examinations;
@@ -88,6 +93,7 @@ public final class AgentQuestionHandler {
     this.installedAgents = installedAgents;
     this.resourceAgent = resourceAgent;
     this.autostartFinder = autostartFinder;
+    this.unitJournal = unitJournal;
     this.startGuards = startGuards;
     this.checks = new CheckQuestionHandler(context, resourceAgent, fileReader);
   }
@@ -135,6 +141,8 @@ public final class AgentQuestionHandler {
       requestMetadata(metadata.agent(), respond);
     } else if (question instanceof DescribeUnits wanted) {
       describeUnits(wanted.units(), respond);
+    } else if (question instanceof ReadJournal wanted) {
+      readJournal(wanted, respond);
     } else if (question instanceof FindAutostarted wanted) {
       findAutostarted(wanted.services(), respond);
     } else {
@@ -150,6 +158,13 @@ public final class AgentQuestionHandler {
     autostartFinder.queryUnits(
         new HashSet<>(names),
         units -> respondWith(units.map(CommandResponse::ok), "systemd", respond));
+  }
+
+  private void readJournal(ReadJournal wanted, Consumer<CommandResponse> respond) {
+    unitJournal.read(
+        wanted.unit(),
+        wanted.until() == 0 ? null : Instant.ofEpochSecond(wanted.until()),
+        lines -> loop.execute(() -> respond.accept(CommandResponse.ok(String.join("\n", lines)))));
   }
 
   private void findAutostarted(List<String> services, Consumer<CommandResponse> respond) {

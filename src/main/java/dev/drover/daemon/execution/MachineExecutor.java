@@ -21,6 +21,7 @@ import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.signer.DatabaseInspector;
 import dev.drover.executor.signer.LocalDatabaseInspector;
 import dev.drover.executor.systemd.BootEnablement;
+import dev.drover.executor.systemd.UnitJournal;
 import dev.drover.executor.tools.AgentTools;
 import dev.drover.fencing.SelfFencing;
 import dev.drover.fencing.agent.FenceAgent;
@@ -137,6 +138,10 @@ public final class MachineExecutor implements AutoCloseable {
   /** Returns a finder for the services that this machine starts at boot. */
   public AutostartFinder autostartFinder() {
     return new AutostartFinder(autostartQueries, initScriptFolder);
+  }
+
+  public UnitJournal unitJournal() {
+    return new UnitJournal(autostartQueries);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.drover.daemon.membership;
 
+import dev.drover.analysis.observation.AwaitedReturn;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.PauseDetector;
@@ -77,6 +78,9 @@ public final class FailureDetector {
 
   /** The nodes that would be lost without the node timeout. */
   private final Set<PeerIdentity> silentMachines = new LinkedHashSet<>();
+
+  /** The unreachable nodes that are not lost yet, with deadlines in running time. */
+  private final Map<String, AwaitedReturn> awaited = new HashMap<>();
 
   private boolean isClosed;
 
@@ -168,6 +172,7 @@ public final class FailureDetector {
   /** Handles that heartbeats of a node arrive, or do not arrive any more. */
   public void heartbeatsChanged(PeerIdentity peer, boolean isUp) {
     silentMachines.remove(peer);
+    awaited.remove(peer.name());
     if (isUp) {
       daemonLogger.log(peer.name() + " is reachable");
       reachable.add(peer);
@@ -200,10 +205,23 @@ public final class FailureDetector {
         silentMachines.remove(peer);
         unanswered.remove(peer);
         absences.merge(peer, 1, Integer::sum);
-        allowance.nodeLost(peer.name());
-        onLost.accept(peer);
+        declareLost(peer);
       }
     }
+  }
+
+  private void declareLost(PeerIdentity peer) {
+    awaited.remove(peer.name());
+    allowance.nodeLost(peer.name());
+    onLost.accept(peer);
+  }
+
+  /** Returns until when an unreachable node may return; empty if it is reachable or lost. */
+  public Optional<AwaitedReturn> findAwaitedReturn(String node, Instant now) {
+    return Optional.ofNullable(awaited.get(node))
+        .map(wait ->
+            new AwaitedReturn(
+                wait.daemon(), now.plus(Duration.between(pauses.runningTime(), wait.deadline()))));
   }
 
   private void awaitReturn(
@@ -276,8 +294,7 @@ public final class FailureDetector {
     if (left.isNegative() || left.isZero() || isFaulty.test(peer)) {
       unanswered.remove(peer);
       restarts.restartFailed(peer.name());
-      allowance.nodeLost(peer.name());
-      onLost.accept(peer);
+      declareLost(peer);
       return;
     }
     if (daemon == UnreachableDaemonState.UNREACHABLE) {
@@ -287,10 +304,15 @@ public final class FailureDetector {
     } else if (daemon != UnreachableDaemonState.HUNG) {
       restarts.daemonMissing(peer.name());
     }
+    awaited.put(peer.name(), new AwaitedReturn(daemon.description, now.plus(left)));
     if (daemon != previous) {
+      String finding =
+          daemon.description == null
+              ? "does not answer"
+              : "answers, its daemon " + daemon.description;
       daemonLogger.log(
           "%s: the machine %s and has %d s to return"
-              .formatted(peer.name(), daemon.description, left.toSeconds()));
+              .formatted(peer.name(), finding, left.toSeconds()));
     }
     UnreachableDaemonState latest = daemon;
     Duration interval =
@@ -350,17 +372,18 @@ public final class FailureDetector {
   /** The state of an unreachable daemon, as far as its machine's response shows. */
   enum UnreachableDaemonState {
     /** The machine has no power, or there is no route to it. */
-    UNREACHABLE("does not answer"),
+    UNREACHABLE(null),
     /** No program listens on the port. */
-    ENDED("answers, its daemon has exited"),
+    ENDED("has exited"),
     /** A new daemon listens, but sends no heartbeats yet. */
-    STARTING("answers, its daemon is starting"),
+    STARTING("is starting"),
     /** The daemon listens, but sends no heartbeats. */
-    HUNG("answers, its daemon does not respond");
+    HUNG("does not respond");
 
-    final String description;
+    /** What the daemon does; null if that is unknown. */
+    final @Nullable String description;
 
-    UnreachableDaemonState(String description) {
+    UnreachableDaemonState(@Nullable String description) {
       this.description = description;
     }
 

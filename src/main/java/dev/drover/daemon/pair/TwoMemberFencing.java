@@ -10,6 +10,7 @@ import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
 import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.explanation.reason.Sentences;
 import dev.drover.fencing.FencingResult.Certainty;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
@@ -167,7 +168,7 @@ final class TwoMemberFencing {
         RequestedFencing.id(knownState.get(), peer).isPresent()
             ? "fencing was requested by an operator"
             : Objects.requireNonNullElse(action.reason(), "it is lost");
-    context.logger().warn("fence %s: %s".formatted(peer, fencingReason));
+    context.logger().warn("fence %s: %s".formatted(peer, Sentences.ofReported(fencingReason)));
     // Only devices can fence here: a watchdog counts only if a majority stops renewing its lease.
     String watchdogProblem =
         decision.executionPolicy().watchdogTimeout().isZero()
@@ -250,7 +251,7 @@ final class TwoMemberFencing {
     } else if (!hasFailed) {
       end();
       onPoweredOff.accept(
-          action, "fencing %s done: %s; because %s".formatted(peer, reason, fencingReason));
+          action, "fencing %s done: %s; because %s".formatted(peer, reason, Sentences.ofPastFencing(peer, fencingReason)));
     } else {
       lastError = reason;
       failedAttempts++;

@@ -51,6 +51,11 @@ record ServiceState(
   /** The position of the prefixes in a structure of {@code ExecStartEx}. */
   private static final int PREFIXES = 2;
 
+  /** Describes the state, or how the process of a failed service has ended. */
+  String describe() {
+    return UnitExit.describe(this).orElseGet(status::describe);
+  }
+
   boolean isService() {
     return status.name.endsWith(".service");
   }
@@ -77,8 +82,12 @@ record ServiceState(
   }
 
   String describeUnconfirmedStop() {
-    return "%s with the result `%s`, and no stop command has confirmed that its service is gone; hint: see `journalctl -u %s`"
-        .formatted(status.describe(), property("Result"), status.name);
+    return "%s with the result `%s`, and no stop command has confirmed that its service is gone%s; hint: see `journalctl -u %s`"
+        .formatted(
+            status.describe(),
+            property("Result"),
+            UnitExit.describe(this).map("; "::concat).orElse(""),
+            status.name);
   }
 
   /** Checks whether only successful stop commands can show that the service is gone. */

@@ -22,6 +22,7 @@ class UnitJobOperation extends UnitOperation {
   private @Nullable DBusPath job;
   private @Nullable Throwable rejection;
   private boolean hasJobEnded;
+  private boolean hasJobFailed;
 
   UnitJobOperation(
       SharedState sharedState,
@@ -35,6 +36,11 @@ class UnitJobOperation extends UnitOperation {
 
   final UnitJobType jobType() {
     return jobType;
+  }
+
+  /** Whether the last job has run the unit's commands, and has ended with {@code failed}. */
+  final boolean hasJobFailed() {
+    return hasJobFailed;
   }
 
   /** Runs another job after the previous one has ended. */
@@ -167,6 +173,7 @@ class UnitJobOperation extends UnitOperation {
 
   private void handleJobEnd(String result) {
     hasJobEnded = true;
+    hasJobFailed = result.equals("failed");
     if (job != null) {
       shared.jobs().stopWaiting(job);
     }

@@ -159,7 +159,7 @@ final class UnitMonitorOperation extends UnitOperation {
         (found, cause) -> {
           if (cause == null && found.isEmpty()) {
             finishWithExitCode(
-                OcfExitCode.NOT_RUNNING, status.isInactive() ? "" : status.describe());
+                OcfExitCode.NOT_RUNNING, status.isInactive() ? "" : service.describe());
           } else {
             finishWithExitCode(
                 call.interval().isZero() ? OcfExitCode.OK : OcfExitCode.GENERIC_ERROR,

@@ -114,7 +114,15 @@ final class UnitStartOperation extends UnitJobOperation {
         .findFailedCondition()
         .map(condition -> AgentResult.error(describeSkip(condition), elapsed()))
         .or(() -> findSignerConflict(service))
+        .or(() -> findExit(result, service))
         .orElse(result);
+  }
+
+  /** After a start that has timed out or has not run, the exit would not be its cause. */
+  private Optional<AgentResult> findExit(AgentResult result, ServiceState service) {
+    return UnitExit.describe(service)
+        .filter(exit -> hasJobFailed())
+        .map(exit -> AgentResult.error(exit, result.duration()));
   }
 
   @Override
@@ -146,7 +154,7 @@ final class UnitStartOperation extends UnitJobOperation {
           status.isInactive() && service.isService()
               ? "; hint: set `RemainAfterExit=yes` if its process exits after the start"
               : "";
-      String reason = status.describe() + " after its start" + hint;
+      String reason = service.describe() + " after its start" + hint;
       finish(findSignerConflict(service).orElse(AgentResult.error(reason, elapsed())));
     }
   }

@@ -25,6 +25,8 @@ public record Answer(
     STOPS_AFTER_FENCING,
     HAS_TO_STOP,
     STOPPED,
+    /** It may still run on a node that is lost. */
+    UNKNOWN,
     STARTING,
     PROMOTED,
     BEING_PROMOTED,
@@ -40,6 +42,12 @@ public record Answer(
   /** Creates an answer that names some nodes, and needs no change. */
   public static Answer of(String subject, State state, List<String> nodes, Reason reason) {
     return new Answer(subject, state, List.of(nodes), reason, false);
+  }
+
+  /** Returns that the subject does not run, even if its state is unknown, for another reason. */
+  public Answer stoppedBecause(Reason other) {
+    State known = state == State.UNKNOWN ? State.STOPPED : state;
+    return new Answer(subject, known, names, other, needsChange);
   }
 
   /** Returns this answer with another reason. */

@@ -6,6 +6,7 @@ import dev.drover.model.signer.HandoverWait;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** Puts the reasons about health checks and their block times into words. */
 final class CheckWording {
@@ -36,6 +37,33 @@ final class CheckWording {
     }
     return "%s keeps restarting%s, because %s fails on %s"
         .formatted(subject, time.isEmpty() ? "" : ", last" + time, checks, nodes);
+  }
+
+  String of(Reason.StillFailing failing) {
+    String failure = of(failing.failure()) + wording.at(failing.time());
+    return failing.isStarting()
+        ? failure + "; Drover waits for the check's `startup` to end before it restarts it"
+        : failure + ", and has not passed since";
+  }
+
+  String of(Reason.Stalled stalled) {
+    String time = wording.date(stalled.time());
+    return stalled.isBlockTime()
+        ? "no node has had a new block since %s; Drover treats that as a halt, and does nothing"
+            .formatted(time)
+        : "`%s` has not risen on any node since %s; Drover blames no node, and does nothing"
+            .formatted(stalled.attribute(), time);
+  }
+
+  String of(Reason.Health health) {
+    return health.values().entrySet().stream()
+        .map(attribute -> {
+          String check = health.failedChecks().get(attribute.getKey());
+          return check != null && wording.style().isPlain()
+              ? "its check `%s` fails".formatted(check)
+              : attribute.getKey() + "=" + attribute.getValue();
+        })
+        .collect(Collectors.joining(", "));
   }
 
   String of(Reason.AwaitsBlock reason) {

@@ -98,17 +98,10 @@ final class ClauseWording {
                 wording.standingFor(name, List.of("*")).of(reason), first -> new ArrayList<>())
             .add(name));
     List<List<String>> shown = new ArrayList<>(groups.values());
-    if (wording.is(Length.SHORT) && shown.size() > wording.length().maxClauses) {
-      // A plain state, such as standby, says least.
+    if (shown.size() > wording.length().maxClauses) {
       shown.sort(
-          Comparator.comparing(
-              names -> Wording.isPlain(Objects.requireNonNull(byName.get(names.get(0))))));
-    }
-    if (wording.length().maxClauses > 1 && shown.size() > wording.length().maxClauses) {
-      // A constraint has applied all along, whereas a fencing is news.
-      shown.sort(Comparator.comparing(names -> yieldsToFencing(names.get(0), byName)));
-      // What made the resource leave its node is the trigger, even if it is a plain state.
-      shown.sort(Comparator.comparing(names -> !names.contains(left)));
+          Comparator.comparing(names ->
+              Relevance.of(Objects.requireNonNull(byName.get(names.get(0))), names.contains(left))));
     }
     List<String> clauses = new ArrayList<>();
     for (List<String> names :
@@ -121,11 +114,6 @@ final class ClauseWording {
       clauses.add(omitted(more));
     }
     return Wording.join(clauses.stream().distinct().toList(), ", and ");
-  }
-
-  private static boolean yieldsToFencing(String name, Map<String, Reason> byName) {
-    return Objects.requireNonNull(byName.get(name)).find(LocationBan.class).isPresent()
-        && byName.values().stream().anyMatch(reason -> reason.find(WasFenced.class).isPresent());
   }
 
   private static String omitted(int count) {

@@ -31,7 +31,7 @@ final class EventWording {
     String need =
         wording.say("{has|have} to be fenced", fencing.node())
             + (fencing.isAwaited() ? " first" : "")
-            + (omitsCause ? "" : ", because " + wording.of(fencing.reason()));
+            + (omitsCause ? failedTask(fencing) : ", because " + wording.of(fencing.reason()));
     String attempts =
         fencing.failures() == 1 ? "%d attempt%s has failed" : "%d attempts%s have failed";
     if (obstacle instanceof NoUsableDevice missing) {
@@ -63,6 +63,15 @@ final class EventWording {
         : text + wording.say(", but {is|are} not fenced: ", fencing.node()) + wording.of(obstacle);
   }
 
+  /** Without these words, a reader would assume that the node is lost. */
+  private static String failedTask(NeedsFencing fencing) {
+    return fencing
+        .reason()
+        .find(Reason.Failure.class)
+        .map(failure -> " after a failed " + failure.task())
+        .orElse("");
+  }
+
   String of(WasFenced fenced) {
     Fencing fencing = fenced.fencing();
     boolean omitsCause =
@@ -86,6 +95,11 @@ final class EventWording {
 
   String of(AfterEvent after) {
     return wording.of(after.reason()) + after(after.event());
+  }
+
+  String of(Reason.DownAfter down) {
+    return wording.of(down.reason())
+        + (wording.is(Length.SHORTEST) ? "" : "; it went down after " + event(down.event()));
   }
 
   String of(HeldAfterStop held) {
@@ -128,14 +142,17 @@ final class EventWording {
 
   private String cause(Moved moved) {
     Reason event = moved.event();
-    if (event instanceof WasFenced fenced
-        && wording.is(Length.SHORT)
-        && !fenced.fencing().isConfirmed()) {
-      return ", after %s was fenced".formatted(fenced.node());
-    }
     return event != null
-        ? ", after " + wording.of(event)
+        ? ", after " + event(event)
         : ", " + Objects.requireNonNullElse(moved.move().reason(), "after its scores changed");
+  }
+
+  private String event(Reason event) {
+    return event instanceof WasFenced fenced
+            && wording.is(Length.SHORT)
+            && !fenced.fencing().isConfirmed()
+        ? fenced.node() + " was fenced"
+        : wording.of(event);
   }
 
   String past(String subject, Moved moved) {

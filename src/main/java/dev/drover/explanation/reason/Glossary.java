@@ -4,12 +4,13 @@ import dev.drover.explanation.reason.NodeScore.Factor;
 import dev.drover.explanation.reason.NodeScore.Origin;
 import dev.drover.explanation.reason.Reason.Link;
 import dev.drover.explanation.reason.Wording.Length;
+import dev.drover.model.plan.StopReasons;
 import java.util.Map;
 import java.util.function.Function;
 
 /**
  * Has plain words for the terse reasons that built-in rules give. The rules keep their own words,
- * because JSON and the reports in Pacemaker's format contain them.
+ * because codes in JSON and the reports in Pacemaker's format contain them.
  */
 final class Glossary {
   /** What is wrong with a node, as the rest of a sentence about it. */
@@ -53,10 +54,31 @@ final class Glossary {
           "a running instance of (.+)",
           "the instance of $1 that still runs there");
 
+  /** Clauses, by a pattern of the reason for an action on a resource. */
+  private static final Map<String, String> OF_ACTIONS =
+      Map.of(
+          StopReasons.NO_NODE,
+          "no node can run it",
+          "resource definition change",
+          Phrases.of(Reason.Condition.PARAMETERS_CHANGED),
+          "being multiply active",
+          "it is active on several nodes",
+          "required stonith",
+          "its node is unfenced again",
+          "required (\\S+) \\S+",
+          "it restarts with $1",
+          "unrunnable (\\S+) \\S+",
+          "an action of $1 must come first, but cannot run");
+
   private final Wording wording;
 
   Glossary(Wording wording) {
     this.wording = wording;
+  }
+
+  /** Returns the reason for an action or a fencing, for a sentence that has named its subject. */
+  String ofReported(String reported) {
+    return OF_NODES.containsKey(reported) ? present("", reported) : translate(reported, OF_ACTIONS);
   }
 
   /** Returns why a node has to be fenced, as a clause that names it. */
@@ -95,11 +117,15 @@ final class Glossary {
     }
     String given = Phrases.of(factor);
     return wording.style().isPlain() && factor.origin() == Origin.BUILT_IN_RULE
-        ? OF_SCORES.entrySet().stream()
-            .filter(words -> given.matches(words.getKey()))
-            .findFirst()
-            .map(words -> given.replaceFirst(words.getKey(), words.getValue()))
-            .orElse(given)
+        ? translate(given, OF_SCORES)
         : given;
+  }
+
+  private static String translate(String given, Map<String, String> byPattern) {
+    return byPattern.entrySet().stream()
+        .filter(words -> given.matches(words.getKey()))
+        .findFirst()
+        .map(words -> given.replaceFirst(words.getKey(), words.getValue()))
+        .orElse(given);
   }
 }

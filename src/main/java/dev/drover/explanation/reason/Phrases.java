@@ -34,6 +34,7 @@ final class Phrases {
       case STOPS_AFTER_FENCING -> "stops on %s after the fencing of %s";
       case HAS_TO_STOP -> "has to stop on %s";
       case STOPPED -> "does not run";
+      case UNKNOWN -> "is in an unknown state";
       case STARTING -> "does not run yet";
       case PROMOTED -> "is promoted on %s";
       case BEING_PROMOTED -> "is being promoted on %s";
@@ -98,6 +99,10 @@ final class Phrases {
       case NOT_STOPPED -> "the cluster does not stop it there";
       case MOVE_OUTWEIGHED -> "other constraints or scores prevent it";
       case PROMOTION_OUTWEIGHED -> "its promotion score or another constraint prevents it";
+      case UNHEALTHY_NODES_ALLOWED -> "`allow-unhealthy-nodes` lets it stay";
+      case HEALTH_IGNORED -> "the cluster ignores the health of nodes (node-health-strategy=none)";
+      case NOT_MONITORED -> "Drover would not notice a failure";
+      case ALSO_NOT_ELIGIBLE -> "also not eligible for promotion";
     };
   }
 
@@ -112,7 +117,7 @@ final class Phrases {
       case DISCONNECTED -> "%s {is|are} not connected";
       case UNHEALTHY -> "%s {is|are} unhealthy";
       case WITHOUT_CLIENT_NETWORK ->
-          "%s has lost the clients' network, but no other node has kept it and is ready";
+          "%s has lost the clients' network, and no other node has kept it and is ready";
       case WAS_SHUT_DOWN -> "%s {was|were} shut down";
       case WAS_LOST -> "%s was lost";
       case WAS_PUT_INTO_STANDBY -> "%s was put into standby";
@@ -224,6 +229,7 @@ final class Phrases {
       case AND -> ", and ";
       case BUT -> ", but ";
       case ALTHOUGH -> ", although ";
+      case BECAUSE -> ", because ";
       case AMONG_THE_REST -> ", and among the other nodes ";
       case ASIDE -> "; ";
       case EXPLAINED_BY -> ": ";

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -168,7 +169,11 @@ public sealed interface Reason {
     SHUT_DOWN_OR_FENCED,
     NOT_STOPPED,
     MOVE_OUTWEIGHED,
-    PROMOTION_OUTWEIGHED;
+    PROMOTION_OUTWEIGHED,
+    UNHEALTHY_NODES_ALLOWED,
+    HEALTH_IGNORED,
+    ALSO_NOT_ELIGIBLE,
+    NOT_MONITORED;
 
     @Override
     public String clause(Wording wording) {
@@ -372,6 +377,7 @@ public sealed interface Reason {
     AND,
     BUT,
     ALTHOUGH,
+    BECAUSE,
     AMONG_THE_REST,
     ASIDE,
     EXPLAINED_BY
@@ -442,6 +448,65 @@ public sealed interface Reason {
     @Override
     public String clause(Wording wording) {
       return wording.checks().of(this);
+    }
+  }
+
+  /**
+   * A check keeps failing, and the resource was not restarted for that.
+   *
+   * @param isStarting whether the check's {@code startup} still protects the resource
+   */
+  record StillFailing(CheckFailed failure, long time, boolean isStarting) implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.checks().of(this);
+    }
+  }
+
+  /** A value that checks expect to rise has not changed on any node since a time. */
+  record Stalled(String attribute, boolean isBlockTime, long time) implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.checks().of(this);
+    }
+  }
+
+  /**
+   * The health attributes of a node.
+   *
+   * @param failedChecks the names of the failed checks that have set some of them, by attribute
+   */
+  record Health(SortedMap<String, String> values, Map<String, String> failedChecks)
+      implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.checks().of(this);
+    }
+  }
+
+  /** What is wrong with a resource that runs. The joint leads to it from the resource's place. */
+  record Impaired(Joint joint, Reason reason) implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.of(reason);
+    }
+  }
+
+  /** The health of another node has decided a comparison of scores. */
+  record Outweighed(Each health, Reason comparison) implements Reason {
+    @Override
+    public List<Reason> causes() {
+      return List.of(health, comparison);
+    }
+
+    @Override
+    public String clause(Wording wording) {
+      return wording.scores().of(this);
+    }
+
+    @Override
+    public Optional<String> decider(Wording wording) {
+      return wording.decider(wording.style().isPlain() ? health : comparison);
     }
   }
 
@@ -618,6 +683,14 @@ public sealed interface Reason {
     }
   }
 
+  /** A resource is down for a reason that does not say which event has taken it down. */
+  record DownAfter(Reason reason, Reason event) implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.events().of(this);
+    }
+  }
+
   /** A resource has stopped for one reason, and a hold keeps it from starting again. */
   record HeldAfterStop(Moved stop, Reason reason) implements Derived {
     @Override
@@ -741,7 +814,7 @@ public sealed interface Reason {
     }
 
     /** Returns the parts of both scores that a factor contributes. */
-    Stream<Part> partsOf(Factor factor) {
+    public Stream<Part> partsOf(Factor factor) {
       return Stream.concat(higher.parts().stream(), lower.parts().stream())
           .filter(part -> part.factor().equals(factor));
     }

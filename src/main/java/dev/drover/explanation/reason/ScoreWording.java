@@ -39,6 +39,12 @@ final class ScoreWording {
     return claim + factors(scores, scores.higher().unit());
   }
 
+  String of(Reason.Outweighed scores) {
+    return wording.style().isPlain()
+        ? wording.of(scores.health()) + (wording.is(Wording.Length.SHORT) ? "" : ", and scores lower")
+        : wording.of(scores.comparison());
+  }
+
   String of(Together together) {
     Outscored scores = together.find(Outscored.class).orElseThrow();
     Via primary = together.reason().end();

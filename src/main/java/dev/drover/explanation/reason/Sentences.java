@@ -24,14 +24,13 @@ public final class Sentences {
   /** The number of words that are remembered of why a resource has moved. */
   private static final int MAX_REMEMBERED_WORDS = 21;
 
-  private static final int MAX_BRIEF_WORDS = 16;
   private static final int MAX_ACTION_WORDS = 26;
 
   private Sentences() {}
 
   /** Returns the first sentence of an answer, with as much detail as fits. */
   public static String first(Answer answer) {
-    return first(answer, Style.STABLE);
+    return first(answer, Style.PLAIN);
   }
 
   /** Returns the same in a style. */
@@ -44,9 +43,10 @@ public final class Sentences {
     return MAX_WORDS + countWords(answer.subject()) - 1;
   }
 
-  /** Returns the first sentence in both styles, and without a limit. */
+  /** Returns the forms that a test may quote: in both styles, with and without a limit. */
   public static Stream<String> inAllForms(Answer answer) {
-    return Stream.of(first(answer), first(answer, Style.PLAIN), Wording.FULL.sentence(answer) + ".")
+    return Stream.of(Style.PLAIN, Style.OF_RULES)
+        .flatMap(style -> Stream.of(first(answer, style), full(style).sentence(answer) + "."))
         .distinct();
   }
 
@@ -66,7 +66,7 @@ public final class Sentences {
 
   /** Returns a clause with all details. */
   public static String clause(Reason reason) {
-    return clause(reason, Style.STABLE);
+    return clause(reason, Style.PLAIN);
   }
 
   /** Returns the same in a style. */
@@ -79,9 +79,17 @@ public final class Sentences {
     return fit(wording -> wording.of(reason), MAX_ACTION_WORDS, style);
   }
 
-  /** Returns only the setting, rule or event that decided, for a cell of a table. */
-  public static String brief(Reason reason) {
-    return fit(wording -> wording.summaries().brief(reason), MAX_BRIEF_WORDS, Style.STABLE);
+  /**
+   * Returns the reason that a decision has for an action or a fencing in plain words, for a line
+   * that has named the resource or node.
+   */
+  public static String ofReported(String reported) {
+    return full(Style.PLAIN).glossary().ofReported(reported);
+  }
+
+  /** Returns why a node was fenced, for a line that has named it. */
+  public static String ofPastFencing(String node, String reported) {
+    return full(Style.PLAIN).glossary().past(node, reported);
   }
 
   /** Returns a line with the reason for a resource's place. */
@@ -118,7 +126,7 @@ public final class Sentences {
    */
   public static String toRemember(Reason reason) {
     return fit(
-        wording -> wording.summaries().toRemember(reason), MAX_REMEMBERED_WORDS, Style.STABLE);
+        wording -> wording.summaries().toRemember(reason), MAX_REMEMBERED_WORDS, Style.PLAIN);
   }
 
   /**

@@ -8,12 +8,15 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects between the words that programs know from JSON, and plain words for people.
+ * Selects the words and the clock of a sentence.
  *
+ * @param isPlain false for the terse words of the rules, which nothing prints
  * @param start the time from which a scenario counts; null to show dates
  */
 public record Style(boolean isPlain, @Nullable Instant start) {
-  public static final Style STABLE = new Style(false, null);
+  /** Expectations in scenarios may quote these words too. */
+  static final Style OF_RULES = new Style(false, null);
+
   public static final Style PLAIN = new Style(true, null);
 
   private static final DateTimeFormatter DATE =

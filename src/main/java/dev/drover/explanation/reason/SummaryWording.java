@@ -20,33 +20,12 @@ import dev.drover.explanation.reason.Wording.Length;
 import dev.drover.model.config.LocationConstraint;
 import java.util.Optional;
 
-/** Shortens a reason to its nearest cause, or to the setting or rule that decided. */
+/** Shortens a reason to the setting or rule that decided. */
 final class SummaryWording {
   private final Wording wording;
 
   SummaryWording(Wording wording) {
     this.wording = wording;
-  }
-
-  /** Words only the nearest cause, or else the setting or rule that decided. */
-  String brief(Reason cited) {
-    Reason reason = cited.bare();
-    if (reason instanceof Each each && each.causes().size() == 1) {
-      return brief(each.causes().get(0));
-    } else if (reason instanceof Tie tie) {
-      return "equal scores; " + wording.of(tie.reason());
-    } else if (reason instanceof NeedsFencing fencing) {
-      return "the fencing of " + fencing.node();
-    } else if (reason instanceof Via via
-        && (via.link() == Link.PRIMARY_THERE || via.link() == Link.PROMOTED_THERE)) {
-      return "it follows " + via.name();
-    } else if (reason instanceof Colocated apart
-        && apart.further() == null
-        && apart.rule() == null
-        && apart.colocation().score().isNegative()) {
-      return "it must stay apart from " + ObstacleWording.other(apart);
-    }
-    return wording.decider(reason).orElseGet(() -> wording.of(reason));
   }
 
   String toRemember(Reason reason) {

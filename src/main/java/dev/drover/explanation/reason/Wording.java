@@ -3,6 +3,8 @@ package dev.drover.explanation.reason;
 import dev.drover.explanation.reason.Answer.State;
 import dev.drover.explanation.reason.Reason.About;
 import dev.drover.explanation.reason.Reason.Between;
+import dev.drover.explanation.reason.Reason.Impaired;
+import dev.drover.explanation.reason.Reason.Joint;
 import dev.drover.explanation.reason.Reason.WasFenced;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
  * Sentences}.
  */
 public final class Wording {
-  static final Wording FULL = inStyle(Length.FULL, Style.STABLE);
+  static final Wording FULL = inStyle(Length.FULL, Style.PLAIN);
 
   private static final Pattern FORMS = Pattern.compile("\\{([^|}]*)\\|([^|}]*)(?:\\|([^}]*))?}");
 
@@ -116,7 +118,9 @@ public final class Wording {
   }
 
   String sentence(Answer answer) {
-    return (answer.state() == State.NODE ? "" : opening(answer) + ": ") + of(answer.reason());
+    Joint joint = answer.reason() instanceof Impaired sick ? sick.joint() : Joint.EXPLAINED_BY;
+    return (answer.state() == State.NODE ? "" : opening(answer) + Phrases.of(joint))
+        + of(answer.reason());
   }
 
   String of(Reason reason) {

@@ -12,6 +12,7 @@ import dev.drover.model.status.ServiceReadiness;
 import dev.drover.model.status.TakeoverRecord;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the member {@code readiness} of the status. */
@@ -85,6 +86,7 @@ public final class ReadinessJson {
       json.writeText("node", takeover.node());
       json.writeText("lastRun", lastRun == null ? null : lastRun.toString());
       json.writeBoolean("hasFailed", takeover.hasFailed());
+      json.writeText("sentence", TakeoverReport.state(List.of(service.service()), takeover) + ".");
       json.endObject();
     }
   }

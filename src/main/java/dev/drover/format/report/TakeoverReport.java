@@ -25,9 +25,11 @@ final class TakeoverReport {
   /** Services that have moved within this unit of time share a sentence. */
   private static final ChronoUnit SAME_TIME = ChronoUnit.HOURS;
 
-  /** The problems with which an agent says that this is no time to try a switchover. */
-  private static final Set<String> AGENT_REPORTS =
+  /** The problems that show that this is no time to try a switchover. */
+  private static final Set<String> OBSTACLES =
       Set.of(
+          ProblemId.SINGLE_COPY.text(),
+          ProblemId.RESOURCE_NOT_PROMOTED.text(),
           ProblemId.SWITCHOVER_OBSTACLE.text(),
           ProblemId.RESOURCE_NOT_SERVING.text(),
           ProblemId.RESOURCE_PROGRESS.text());
@@ -42,10 +44,11 @@ final class TakeoverReport {
         .sorted(Comparator.comparing(service -> recordOf(service).lastRun() != null))
         .forEach(service ->
             groups.computeIfAbsent(keyOf(service), first -> new ArrayList<>()).add(service));
-    // An operator must first repair what keeps the cluster from being ready.
+    // An operator must first repair the cluster, and an outdated forecast may miss a fault.
     boolean mayAdvise =
         readiness.verdict() != ClusterReadiness.Verdict.NOT_READY
-            && problems.stream().map(ClusterProblem::id).noneMatch(AGENT_REPORTS::contains);
+            && readiness.limitation() != ClusterReadiness.Limitation.OUTDATED
+            && problems.stream().map(ClusterProblem::id).noneMatch(OBSTACLES::contains);
     StringBuilder text = new StringBuilder();
     groups.values().stream()
         .limit(MAX_PARAGRAPHS)
@@ -74,7 +77,9 @@ final class TakeoverReport {
     TakeoverRecord record = recordOf(service);
     Instant time = record.lastRun();
     return new TakeoverRecord(
-        record.node(), time == null ? null : time.truncatedTo(SAME_TIME), record.hasFailed());
+        record.node(), time == null ? null : time.truncatedTo(SAME_TIME), record.hasFailed(),
+        record.hasMoved(),
+        record.isPromotion());
   }
 
   private static String describe(List<ServiceReadiness> group, boolean mayAdvise) {
@@ -88,18 +93,25 @@ final class TakeoverReport {
     return ProblemReport.paragraph(sentence + " " + remedy.sentence(), ShellCommand.of(remedy));
   }
 
-  private static String state(List<String> services, TakeoverRecord record) {
-    String names = ReadinessReport.join(services);
-    Instant time = record.lastRun();
-    if (time == null) {
-      return "%s would take over %s, which %s never run there"
-          .formatted(record.node(), names, services.size() == 1 ? "has" : "have");
-    }
-    return "%s would take over %s, which last ran there at %s%s"
+  /** Returns when some services last ran on a node, as a sentence without a full stop. */
+  static String state(List<String> services, TakeoverRecord record) {
+    return "%s would take over %s, which %s"
         .formatted(
             record.node(),
-            names,
-            AssessmentReport.date(time),
-            record.hasFailed() ? ", and left after a failure" : "");
+            ReadinessReport.join(services),
+            describePast(record, services.size() == 1));
+  }
+
+  /** The memory has the time at which a move was complete, and not that of the stop before it. */
+  private static String describePast(TakeoverRecord record, boolean isSingle) {
+    Instant time = record.lastRun();
+    if (time == null) {
+      return (isSingle ? "has" : "have")
+          + (record.isPromotion() ? " never been promoted there" : " never run there");
+    }
+    String role = record.isPromotion() ? (isSingle ? "was" : "were") + " promoted" : "ran";
+    return (record.hasMoved() ? role + " there before a move at " : "last started there at ")
+        + AssessmentReport.date(time)
+        + (record.hasFailed() ? ", and left after a failure" : "");
   }
 }

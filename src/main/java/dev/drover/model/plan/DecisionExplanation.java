@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +89,11 @@ public interface DecisionExplanation {
     return Optional.empty();
   }
 
+  /** Returns the primitives of a resource, and the others whose failures explain its state. */
+  default Set<String> primitivesBehind(String name) {
+    return Set.of();
+  }
+
   /** Returns what operators have asked for, and holds prevent. */
   default List<DefeatedRequest> defeatedRequests() {
     return List.of();
@@ -99,8 +105,7 @@ public interface DecisionExplanation {
   }
 
   /**
-   * Returns this explanation in the words for a terminal or a page. JSON keeps the words that
-   * programs know.
+   * Returns this explanation with the clock of a scenario, and with what earlier decisions add.
    *
    * @param start the time from which a scenario counts; null to show dates
    * @param earlier the decisions that are known to have led to this one, oldest first
@@ -110,8 +115,7 @@ public interface DecisionExplanation {
   }
 
   /**
-   * Returns why a node has to be fenced, for a sentence that has named it; empty unless this
-   * explanation is in plain words.
+   * Returns why a node has to be fenced, for a sentence that has named it.
    */
   default Optional<String> explainFencing(NodeAssessment node) {
     return Optional.empty();

@@ -8,12 +8,24 @@ package dev.drover.model.plan;
  * @param reason the reason as a clause, such as {@code n1 is in standby}
  * @param isStarting whether the primitive starts or is promoted without any change of the cluster
  * @param lacksPromotion whether this is about a clone without a promoted instance
+ * @param mayStillRun whether it may run on a node that is lost, and is not fenced
  */
 public record StoppedResource(
-    String resource, String name, String reason, boolean isStarting, boolean lacksPromotion) {
+    String resource,
+    String name,
+    String reason,
+    boolean isStarting,
+    boolean lacksPromotion,
+    boolean mayStillRun) {
+  /** Creates the record of a resource that is known to lack its role. */
+  public StoppedResource(
+      String resource, String name, String reason, boolean isStarting, boolean lacksPromotion) {
+    this(resource, name, reason, isStarting, lacksPromotion, false);
+  }
+
   /** Returns the first sentence of the explanation. */
   public String sentence() {
-    return "%s %s%s".formatted(name, lacksPromotion ? "is not promoted" : "does not run", ending());
+    return "%s %s%s".formatted(name, state("is", "does"), ending());
   }
 
   /**
@@ -22,7 +34,7 @@ public record StoppedResource(
    * @param names the names as in a sentence, such as {@code ip and web}
    */
   public String sentenceFor(String names) {
-    return "%s %s%s".formatted(names, lacksPromotion ? "are not promoted" : "do not run", ending());
+    return "%s %s%s".formatted(names, state("are", "do"), ending());
   }
 
   /** Returns a copy whose sentence also names the group. */
@@ -34,7 +46,15 @@ public record StoppedResource(
             SubjectExplanation.describeMember(name, group),
             reason,
             isStarting,
-            lacksPromotion);
+            lacksPromotion,
+            mayStillRun);
+  }
+
+  private String state(String is, String does) {
+    if (mayStillRun) {
+      return is + " in an unknown state";
+    }
+    return lacksPromotion ? is + " not promoted" : does + " not run";
   }
 
   private String ending() {

@@ -3,6 +3,7 @@ package dev.drover.model.plan;
 import dev.drover.model.Score;
 import dev.drover.model.problem.Remedy;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,10 +67,30 @@ public record SubjectExplanation(
         goal,
         changes,
         proof,
-        List.of(remedy),
+        remedy.equals(Remedy.NONE) ? List.of() : List.of(remedy),
         nodes,
         causes,
         List.of(),
+        scoreRules,
+        history);
+  }
+
+  /** Returns a copy that begins with another sentence, and with its remedy. */
+  public SubjectExplanation precededBy(String first, Remedy remedy) {
+    return new SubjectExplanation(
+        subject,
+        first + " " + sentence,
+        detail,
+        goal,
+        changes,
+        proof,
+        Stream.concat(Stream.of(remedy), advice.stream())
+            .filter(step -> !step.equals(Remedy.NONE))
+            .distinct()
+            .toList(),
+        nodes,
+        causes,
+        parts,
         scoreRules,
         history);
   }

@@ -16,10 +16,18 @@ import org.jspecify.annotations.Nullable;
  * States whether a service has ever run on the node that would take it over. For a promotable
  * clone, only the promoted role counts.
  *
- * @param lastRun when it last ran there; null if the cluster remembers no such time
+ * @param lastRun when it arrived on the next node, or else when it last started on this one; null
+ *     if the cluster remembers neither
  * @param hasFailed whether it has left that node because of a failure
+ * @param hasMoved whether the time is that of a move
+ * @param isPromotion whether this is about the promoted role
  */
-public record TakeoverRecord(String node, @Nullable Instant lastRun, boolean hasFailed) {
+public record TakeoverRecord(
+    String node,
+    @Nullable Instant lastRun,
+    boolean hasFailed,
+    boolean hasMoved,
+    boolean isPromotion) {
 
   /**
    * Looks a service up in the memory. Its part with the oldest run counts, because an address may
@@ -39,7 +47,9 @@ public record TakeoverRecord(String node, @Nullable Instant lastRun, boolean has
         .min(
             Comparator.comparing(
                 TakeoverRecord::lastRun, Comparator.nullsFirst(Comparator.naturalOrder())))
-        .map(oldest -> new TakeoverRecord(node, oldest.lastRun, hasFailed));
+        .map(oldest -> 
+            new TakeoverRecord(
+                node, oldest.lastRun, hasFailed, oldest.hasMoved, oldest.isPromotion));
   }
 
   private static TakeoverRecord ofPart(String primitive, String node, ClusterMemory memory) {
@@ -62,6 +72,8 @@ public record TakeoverRecord(String node, @Nullable Instant lastRun, boolean has
             .map(time -> Instant.ofEpochMilli(memory.clockLag().toPresentClock(time)))
             .orElse(null);
     return new TakeoverRecord(
-        node, lastRun, departure.filter(move -> move.cause() == MoveCause.FAILURE).isPresent());
+        node, lastRun, departure.filter(move -> move.cause() == MoveCause.FAILURE).isPresent(),
+        departure.isPresent(),
+        location.role() == Role.PROMOTED);
   }
 }

@@ -20,6 +20,8 @@ import java.util.Optional;
 public enum PairObstacle {
   NOT_FENCED(
       "a pair never fails over without fencing: the remaining member does nothing until the other one is back, or `drover stonith confirm` is run"),
+  MAINTENANCE(
+      "a pair fences no member during maintenance: the remaining member does nothing until the other one is back, or `drover stonith confirm` is run"),
   FENCING_PENDING(
       "a member of a pair takes nothing over before it has fenced the other one, whatever a resource `requires`"),
   ONLY_ISOLATED(
@@ -61,12 +63,26 @@ public enum PairObstacle {
     return switch (this) {
       case NOT_FENCED, ONLY_ISOLATED ->
           problem(ProblemId.PAIR_WITHOUT_FENCING, RemedyKind.CONFIRM_FENCING.of(partner));
-      case FENCING_PENDING ->
+      case MAINTENANCE, FENCING_PENDING ->
           problem(ProblemId.FENCING_PENDING, RemedyKind.CONFIRM_FENCING.of(partner));
       case NO_REACH -> problem(ProblemId.REACH_LOST, RemedyKind.RECONNECT_OR_CONFIRM.of(partner));
       case BOOTED_ALONE ->
           problem(ProblemId.STATE_AWAITED, RemedyKind.CONFIRM_DATA_LOSS.of(partner));
     };
+  }
+
+  /** Returns the event and the wait in few words, for the first sentence about a service. */
+  public String describeWait(String partner) {
+    String text =
+        switch (this) {
+          case NOT_FENCED -> "%s is lost, and a pair never fails over without fencing";
+          case MAINTENANCE -> "%s is lost, and maintenance prevents its fencing";
+          case FENCING_PENDING -> "%s is lost, and is not fenced yet";
+          case ONLY_ISOLATED -> "%s is lost, and its fencing has left the power on";
+          case NO_REACH -> "%s is lost, and none of the `reach` addresses answers";
+          case BOOTED_ALONE -> "%s is absent, and the other member has booted alone";
+        };
+    return (text + "; Drover waits until %1$s is back or confirmed off").formatted(partner);
   }
 
   private ClusterProblem problem(ProblemId id, Remedy remedy) {

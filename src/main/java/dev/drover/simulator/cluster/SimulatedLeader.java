@@ -8,6 +8,7 @@ import dev.drover.controller.transition.RecordedResourceNames;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutedAction;
 import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -144,6 +146,10 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
     return latest != null
         && latest.decision().decision().transition().executedActions().stream()
             .anyMatch(action -> action.kind() == ExecutorKind.FENCE && node.equals(action.node()));
+  }
+
+  Optional<ClusterAssessment> latestAssessment() {
+    return Optional.ofNullable(latest).map(last -> last.decision().decision().assessment());
   }
 
   @Override

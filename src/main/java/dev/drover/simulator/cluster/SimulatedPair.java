@@ -6,6 +6,9 @@ import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.fact.RestartsInPlace;
+import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeFlag;
@@ -243,7 +246,26 @@ public final class SimulatedPair {
     ClusterState state = partition.state();
     return failoverOf(member, state.status().quorate(), state)
         .findObstacle(
-            member.equals(isolatingMember), partition.leader().plansToFence(partnerOf(member)));
+            member.equals(isolatingMember), partition.leader().plansToFence(partnerOf(member)))
+        .map(obstacle ->
+            obstacle == PairObstacle.NOT_FENCED && isInMaintenance(partition, partnerOf(member))
+                ? PairObstacle.MAINTENANCE
+                : obstacle);
+  }
+
+  /** Whether a maintenance, and no lack of fencing, keeps a member from being fenced. */
+  private static boolean isInMaintenance(Partition partition, String member) {
+    if (SafeToRunTwice.isFencingDisabled(partition.state().configuration())) {
+      return false;
+    }
+    return partition
+        .leader()
+        .latestAssessment()
+        .filter(assessment ->
+            assessment.management() == ClusterAssessment.ManagementMode.MAINTENANCE
+                || assessment.findNode(member).filter(NodeAssessment::maintenance).isPresent()
+                || assessment.primitives().allMatch(ResourceAssessment::maintenance))
+        .isPresent();
   }
 
   /** Returns what keeps the daemon of a pair from running an operation now. */
@@ -254,6 +276,7 @@ public final class SimulatedPair {
   private static boolean permits(
       PairObstacle obstacle, Partition partition, TaskName task, String service) {
     if (obstacle == PairObstacle.NOT_FENCED
+        || obstacle == PairObstacle.MAINTENANCE
         || obstacle == PairObstacle.BOOTED_ALONE
         || obstacle == PairObstacle.NO_REACH) {
       return false;

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param reason why it stays down, or is blocked, impaired, failing or unsafe, or why a pair would
  *     behave differently; otherwise null
  * @param risk what is at stake if it is unsafe; otherwise null
- * @param plainReason the reason in the words for people; null if there is no reason
  * @param stopped the part that the reason explains, if the rules keep one down; otherwise null
  */
 public record Effect(
@@ -24,7 +23,6 @@ public record Effect(
     Duration downtime,
     @Nullable String reason,
     @Nullable String risk,
-    @Nullable String plainReason,
     @Nullable StoppedResource stopped) {
   public Effect(
       String service,
@@ -33,12 +31,12 @@ public record Effect(
       Duration downtime,
       @Nullable String reason,
       @Nullable String risk) {
-    this(service, kind, nodes, downtime, reason, risk, reason, null);
+    this(service, kind, nodes, downtime, reason, risk, null);
   }
 
   /** Returns the footnote of the effect in a table; null if it has none. */
   public @Nullable String note() {
-    return risk == null ? plainReason : risk;
+    return risk == null ? reason : risk;
   }
 
   /** Returns this effect with a reason, unless it has one or changes nothing. */

@@ -433,7 +433,6 @@ public final class EffectFinder {
         Duration.ZERO,
         describeOutage(explanation),
         null,
-        describeOutage(explanation.inPlainWords(null, List.of())),
         findStoppedPart(explanation)
             .or(() -> explanation.stoppedResources().stream().filter(this::isPart).findFirst())
             .orElse(null));

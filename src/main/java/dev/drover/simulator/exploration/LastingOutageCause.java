@@ -46,7 +46,7 @@ final class LastingOutageCause {
   }
 
   Outage find() {
-    String reason = Objects.requireNonNull(effect.plainReason());
+    String reason = Objects.requireNonNull(effect.reason());
     String cause = reason.endsWith(".") ? reason.substring(0, reason.length() - 1) : reason;
     return findWithoutUsableNode()
         .orElseGet(() -> new Outage(service.id(), null, cause, findRemedy(), true));
@@ -181,6 +181,9 @@ final class LastingOutageCause {
     PairObstacle wait = end.pairWait();
     if (wait == PairObstacle.NOT_FENCED || wait == PairObstacle.ONLY_ISOLATED) {
       return "enable fencing, with a device for each member that cuts its power";
+    }
+    if (wait == PairObstacle.MAINTENANCE) {
+      return "end the maintenance";
     }
     if (wait != null || !view.assessment().quorate()) {
       return "add a witness or a node, so that the remaining voters are a majority";

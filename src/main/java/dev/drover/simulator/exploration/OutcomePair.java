@@ -104,7 +104,7 @@ record OutcomePair(Outcome before, Outcome after) {
     if (one.places.equals(other.places) && one.hasEffectOf(other)) {
       return compareActions(one.places.roles().keySet());
     }
-    String reason = after.lastingOutageOf(service).isPresent() ? present.plainReason() : null;
+    String reason = after.lastingOutageOf(service).isPresent() ? present.reason() : null;
     return List.of(
         Change.of(Kind.SERVICE, service, one.stateUnlike(other), other.stateUnlike(one), reason));
   }

@@ -107,8 +107,8 @@ public final class ExplorationPage {
   private void appendEffect(String tag, String prefix, Effect effect) {
     html.append("<%s class=\"%s\">".formatted(tag, effect.kind().label()))
         .append(escape(prefix + effect.description()));
-    if (effect.plainReason() != null) {
-      append("small", "", effect.plainReason());
+    if (effect.reason() != null) {
+      append("small", "", effect.reason());
     }
     if (effect.risk() != null) {
       append("small", "", "Risk: " + effect.risk());

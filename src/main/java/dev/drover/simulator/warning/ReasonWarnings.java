@@ -80,7 +80,7 @@ final class ReasonWarnings {
           Action action = attempt.action();
           String name = Objects.requireNonNullElse(action.resource(), pattern.target());
           sources.add(() ->
-              decision.explanation().inPlainWords(null, List.of()).explainAction(action).stream());
+              decision.explanation().explainAction(action).stream());
           sources.add(() -> Stream.ofNullable(action.reason()));
           sources.add(() -> statedReasons(decision, name));
           sources.add(() -> decision.explanation().scoresInFavourOf(action));

@@ -453,7 +453,7 @@ class ClusterProblemFinderTest {
   void lostNodeThatIsNotFencedYet() {
     editStatus(status -> status.node("b").markLost());
     assertProblems(
-        "ERROR b: b is not fenced yet, because peer is no longer part of the cluster: its services cannot start elsewhere until it is fenced. If you have checked that b is powered off, confirm it; otherwise its services could run twice. $ drover stonith confirm --it-is-off b");
+        "ERROR b: b is not fenced yet, although it does not answer: its services cannot start elsewhere until it is fenced. If you have checked that b is powered off, confirm it; otherwise its services could run twice. $ drover stonith confirm --it-is-off b");
     fenced("b", FencingReportEntry.State.FAILED, "the switch does not answer");
     assertProblems(
         "ERROR b: b could not be fenced (the switch does not answer): its services cannot start elsewhere until it is fenced. If you have checked that b is powered off, confirm it; otherwise its services could run twice. $ drover stonith confirm --it-is-off b");
@@ -462,7 +462,7 @@ class ClusterProblemFinderTest {
         "ERROR b: b could not be fenced (the switch does not answer): its services cannot start elsewhere until it is fenced. If you have checked that b is powered off, confirm it; otherwise its services could run twice. $ drover stonith confirm --it-is-off b");
     fencing.remove(0);
     assertProblems(
-        "ERROR b: b is being fenced, because peer is no longer part of the cluster: its services start elsewhere afterwards. $ null");
+        "ERROR b: b is being fenced, because it does not answer: its services start elsewhere afterwards. $ null");
   }
 
   @Test

@@ -196,7 +196,7 @@ class ConsoleIT {
 
   private static void readHistory(ConsolePage page) throws IOException {
     page.click("nav a", "History");
-    page.waitFor("#events tr", "peer is no longer part of the cluster");
+    page.waitFor("#events tr", "it does not answer");
     page.waitFor("#chart [aria-label^='peerservice runs on pcmk1']", "");
     page.screenshot("history");
     page.waitFor("#events tr", "peerservice has failed on pcmk1");

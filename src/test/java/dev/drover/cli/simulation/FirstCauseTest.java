@@ -53,7 +53,7 @@ class FirstCauseTest {
           why disk @mail.feature:33 | disk runs on mx1: it has been there since | runs on mx1: mx2
           simulate --timeline scenarios/promotion/demotion-fails-and-blocks.yaml | (its demotion has failed) | its stop
           explore @three-members.yaml | n1 has to be fenced first, because it does not answer | peer is
-          explore --output-as=json @three-members.yaml | because peer is no longer part of the cluster | because it does not answer
+          explore --output-as=json @three-members.yaml | because it does not answer | peer is
           """)
   void namesTheCause(String command, String cause, String misleading) {
     assertThat(run(command.replace("@", INPUTS))).contains(cause).doesNotContain(misleading);
@@ -80,10 +80,10 @@ class FirstCauseTest {
   }
 
   @Test
-  void jsonKeepsItsWordsAndDates() {
+  void jsonHasTheSameWordsWithDates() {
     assertThat(run("why validator --output-as=json " + FAILOVER))
         .contains(
-            "node1 was fenced at 2026-01-01 00:00:13Z, because peer is no longer part of the cluster");
+            "node1 was fenced at 2026-01-01 00:00:13Z, because it did not answer");
   }
 
   @ParameterizedTest

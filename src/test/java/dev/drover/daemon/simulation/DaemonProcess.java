@@ -18,6 +18,7 @@ import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.UnitWatch;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.signer.DatabaseInspector;
+import dev.drover.executor.systemd.UnitJournal;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
@@ -254,6 +255,11 @@ public final class DaemonProcess implements DaemonEnvironment {
     return cluster.scripts == null
         ? machine.units.autostartFinder
         : cluster.scripts.autostartFinder();
+  }
+
+  @Override
+  public UnitJournal unitJournal() {
+    return new UnitJournal(machine.units::runJournalctl);
   }
 
   @Override

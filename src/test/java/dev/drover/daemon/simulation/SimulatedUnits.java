@@ -5,6 +5,9 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent.RunningCall;
 import dev.drover.executor.TimeoutAdvisor;
 import dev.drover.executor.local.AutostartFinder;
+import dev.drover.executor.process.ProgramRunner.Program;
+import dev.drover.executor.process.ProgramRunner.ProgramResult;
+import dev.drover.executor.process.ProgramRunner.RunningProgram;
 import dev.drover.model.guard.GuardedService;
 import dev.drover.model.guard.StartGuard;
 import dev.drover.model.status.InstanceName;
@@ -36,6 +39,9 @@ public final class SimulatedUnits {
 
   /** Says how long operations may take, for the next daemon of this machine. */
   public TimeoutAdvisor timeoutAdvisor = TimeoutAdvisor.ASSUMING;
+
+  /** What {@code journalctl} prints for each unit. */
+  public final Map<String, String> journals = new HashMap<>();
 
   private final SimulatedCluster cluster;
   private final SimulatedMachine machine;
@@ -145,5 +151,15 @@ public final class SimulatedUnits {
 
   void daemonEnded() {
     watchers.clear();
+  }
+
+  RunningProgram runJournalctl(Program program, Consumer<ProgramResult> whenEnded) {
+    String output =
+        journals.entrySet().stream()
+            .filter(journal -> program.command().contains("--unit=" + journal.getKey()))
+            .map(Map.Entry::getValue)
+            .collect(Collectors.joining());
+    whenEnded.accept(new ProgramResult(ProgramResult.EndKind.EXITED, 0, output, "", Duration.ZERO));
+    return () -> {};
   }
 }

@@ -265,6 +265,37 @@ class SystemdAgentTest {
   }
 
   @Test
+  void failedUnitIsReportedWithItsExitStatus() {
+    systemd.addUnit("a.service", "failed failed").jobResult = "failed";
+    systemd.stateAfterJob = "failed failed";
+    systemd.defineService("simple", false, "serve", "").endService("exit-code", 78);
+
+    assertEquals(
+        new OperationResult(0, 7, "`a.service` exited with status 78"), runTask("a", "monitor"));
+    assertEquals(
+        new OperationResult(4, 1, "`a.service` exited with status 78"), runTask("a", "start"));
+  }
+
+  @Test
+  void killedUnitIsReportedWithItsSignal() {
+    systemd.addUnit("a.service", "failed failed");
+    systemd.defineService("simple", false, "serve", "").endService("oom-kill", 9);
+    systemd.set("ExecMainCode", new Variant<>(2));
+
+    assertEquals(
+        "`a.service` was killed by signal 9, with the result `oom-kill`",
+        runTask("a", "monitor").reason());
+  }
+
+  @Test
+  void failedDependencyIsNotBlamedOnAnEarlierExit() {
+    systemd.addUnit("a.service", "failed failed").jobResult = "dependency";
+    systemd.defineService("simple", false, "serve", "").endService("exit-code", 78);
+
+    assertTrue(runTask("a", "start").reason().contains("with the result `dependency`"));
+  }
+
+  @Test
   void reportsJobTimeout() {
     systemd.addUnit("a.service", "failed failed").jobResult = "timeout";
     assertEquals(

@@ -1,12 +1,17 @@
 package dev.drover.daemon.command.reports;
 
 import dev.drover.analysis.diagnosis.InstanceProgress;
+import dev.drover.analysis.diagnosis.ObservedTrouble;
+import dev.drover.analysis.observation.ClusterObservation;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.QueryThread;
+import dev.drover.daemon.command.surveys.ClusterObserver;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.pair.TwoMemberFailover;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.format.report.SubjectExplanationReport;
@@ -23,70 +28,80 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Explains to operators why a resource or node is as it is. */
 public final class ExplanationHandler {
 
-  private final NodeContext context;
-  private final ReplicatedState replicatedState;
-  private final ClusterRules rules;
+  private final CommandDependencies dependencies;
+  private final ClusterObserver observer;
   private final TwoMemberFailover failover;
   private final QueryThread queryThread;
 
   public ExplanationHandler(
-      NodeContext context,
-      ReplicatedState replicatedState,
-      ClusterRules rules,
-      TwoMemberFailover failover,
-      QueryThread queryThread) {
-    this.context = context;
-    this.replicatedState = replicatedState;
-    this.rules = rules;
-    this.failover = failover;
+      CommandDependencies dependencies, ClusterObserver observer, QueryThread queryThread) {
+    this.dependencies = dependencies;
+    this.observer = observer;
+    this.failover = dependencies.failover();
     this.queryThread = queryThread;
   }
 
   public void explain(ExplainSubject command, LeaderCommandContext request) {
-    answer(
-        command,
-        request.state(),
-        replicatedState.current().snapshot().findFencingErrors(),
-        request.respond());
+    answer(command, request.state(), request.leader(), request.respond());
   }
 
   /** Whether this member of a pair decides for itself until it has fenced the other one. */
-  public boolean canExplainWithoutLeader() {
+  public boolean decidesAlone() {
     return failover.stateToExplain().isPresent();
   }
 
+  /** Whether this member has a state to explain. One that has not opened its log has none. */
+  public boolean knowsCluster() {
+    return !dependencies.replicatedState().current().state().configuration().nodes().isEmpty();
+  }
+
+  /** Explains this member's own decision, or else what it knows and waits for. */
   public void explainWithoutLeader(ExplainSubject command, Consumer<CommandResponse> respond) {
-    answer(command, failover.stateToExplain().orElseThrow(), failover.fencingErrors(), respond);
+    answer(
+        command, failover.stateToExplain().orElseGet(observer::stateWithoutLeader), null, respond);
   }
 
   private void answer(
       ExplainSubject command,
       ClusterState state,
-      Map<String, String> fencingErrors,
+      @Nullable ActiveLeader leader,
       Consumer<CommandResponse> respond) {
-    ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
-    TransitionPlanner planner = rules.plannerForReports();
+    NodeContext context = dependencies.context();
+    ClusterStateSnapshot snapshot = dependencies.replicatedState().current().snapshot();
+    boolean isAlone = leader == null && decidesAlone();
+    Map<String, String> errors = isAlone ? failover.fencingErrors() : snapshot.findFencingErrors();
+    Function<Decision, ClusterObservation> observe =
+        observer.observe(state, leader == null ? null : context.node(), leader);
+    TransitionPlanner planner = dependencies.rules().plannerForReports();
     Instant now = context.clock().instant();
     queryThread.answer(
-        () -> explain(command, state, planner.plan(state, now).decision(), snapshot, fencingErrors),
+        () -> {
+          Decision planned = planner.plan(state, now).decision();
+          Decision decision =
+              planned.withExplanation(planned.explanation().withFencingErrors(errors));
+          return explain(command, observe.apply(decision), leader != null || isAlone, snapshot);
+        },
         respond);
   }
 
   private static CommandResponse explain(
       ExplainSubject command,
-      ClusterState state,
-      Decision decision,
-      ClusterStateSnapshot snapshot,
-      Map<String, String> fencingErrors) {
-    DecisionExplanation answers = decision.explanation().withFencingErrors(fencingErrors);
-    return (command.form() == ReportForm.JSON ? answers : answers.inPlainWords(null, List.of()))
+      ClusterObservation observation,
+      boolean isDecided,
+      ClusterStateSnapshot snapshot) {
+    Decision decision = observation.decision();
+    return decision
+        .explanation()
         .explainWithProof(command.subject())
-        .map(explanation -> withProgress(explanation, state, decision.assessment()))
+        .map(explanation -> new ObservedTrouble(observation, isDecided).addTo(explanation))
+        .map(explanation -> withProgress(explanation, observation.state(), decision.assessment()))
         .map(explanation ->
             CommandResponse.ok(
                 SubjectExplanationReport.of(

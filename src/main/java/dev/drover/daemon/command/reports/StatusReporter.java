@@ -235,7 +235,7 @@ public final class StatusReporter {
     return machines -> {
       Decision decision = decide.get().decision();
       ClusterObservation observation =
-          observe.apply(decision.withExplanation(inWordsFor(command, decision.explanation())));
+          observe.apply(decision);
 
       LastChange lastChange = snapshot.lastChange();
       return new ClusterStatusData(
@@ -265,7 +265,7 @@ public final class StatusReporter {
           machines.addTo(ClusterProblemFinder.find(observation)).stream()
               .map(observation.hosts()::applyTo)
               .toList(),
-          inWordsFor(command, explain.apply(decision)).stoppedResources(),
+          explain.apply(decision).stoppedResources(),
           pair);
     };
   }
@@ -294,13 +294,6 @@ public final class StatusReporter {
         StopOption.describe(stop),
         stop.author(),
         time == null ? null : Instant.ofEpochMilli(time));
-  }
-
-  private static DecisionExplanation inWordsFor(
-      ShowStatus command, DecisionExplanation explanation) {
-    return command.isJson() || command.isXml()
-        ? explanation
-        : explanation.inPlainWords(null, List.of());
   }
 
   /**

@@ -42,6 +42,7 @@ import dev.drover.daemon.command.nodes.NodeStopHandler;
 import dev.drover.daemon.command.nodes.PowerOffCheck;
 import dev.drover.daemon.command.reports.EventFormatter;
 import dev.drover.daemon.command.reports.ExplanationHandler;
+import dev.drover.daemon.command.reports.JournalHandler;
 import dev.drover.daemon.command.reports.RecordingHandler;
 import dev.drover.daemon.command.reports.StateExporter;
 import dev.drover.daemon.command.reports.StatusReporter;
@@ -95,6 +96,7 @@ final class CommandHandlers {
   final ReplicatedState replicatedState;
   final StatusReporter status;
   final ExplanationHandler explanations;
+  final JournalHandler journals;
   final ReadinessHandler readiness;
   final StateExporter exporter;
   final RecordingHandler recordings;
@@ -148,8 +150,8 @@ final class CommandHandlers {
         new StoredConfiguration(context, replicatedState, appender, versions);
     status = new StatusReporter(dependencies, observer, queryThread);
     explanations =
-        new ExplanationHandler(
-            context, replicatedState, rules, dependencies.failover(), queryThread);
+        new ExplanationHandler(dependencies, observer, queryThread);
+    journals = new JournalHandler(observer, survey, queryThread, context);
     PreviewThreads outageThreads = PreviewThreads.withSpare("outages", context);
     forecasts =
         new CommandForecasts(context, dependencies.readiness().reader(), stored, outageThreads);

@@ -305,7 +305,7 @@ public final class CommandRouter {
     } else if (command.command().equals(ShowStatus.VERB)) {
       showLastKnownStatus(command, respond);
     } else if (command.command().equals(ExplainSubject.VERB)
-        && handlers.explanations.canExplainWithoutLeader()) {
+        && explainsWithoutLeader(finishedLeaderPolls)) {
       handlers.explanations.explainWithoutLeader(
           ExplainSubject.read(new CommandArguments(command.arguments())), respond);
     } else if (finishedLeaderPolls < MAX_LEADER_POLLS
@@ -322,6 +322,12 @@ public final class CommandRouter {
               "the cluster has no leader%nhint: run `drover status` to check whether a majority of the members is up"
                   .formatted()));
     }
+  }
+
+  /** An election may soon bring a leader, which knows more. */
+  private boolean explainsWithoutLeader(int finishedLeaderPolls) {
+    return handlers.explanations.decidesAlone()
+        || (finishedLeaderPolls >= MAX_LEADER_POLLS && handlers.explanations.knowsCluster());
   }
 
   private ClusterMessage.@Nullable CommandResponse confirmPoweredOff(

@@ -48,6 +48,7 @@ import dev.drover.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.protocol.OperatorRequest.ShowConfigurationIndex;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
 import dev.drover.protocol.OperatorRequest.ShowFencingResult;
+import dev.drover.protocol.OperatorRequest.ShowJournal;
 import dev.drover.protocol.OperatorRequest.ShowMaskedConfiguration;
 import dev.drover.protocol.OperatorRequest.ShowNodes;
 import dev.drover.protocol.OperatorRequest.ShowReadiness;
@@ -235,6 +236,7 @@ final class CommandTable {
     onReceiver(ShowRecording.MASKED_VERB, READ, all -> all.recordings::showMasked);
     onReceiver(ShowRecordedRules.VERB, READ, all -> all.recordings::showRules);
     onReceiver(SalvageLog.VERB, ADMINISTER, all -> all.logSalvage::salvage);
+    onReceiver(ShowJournal.VERB, OPERATE, all -> all.journals::show);
     onReceiver(TestDevice.VERB, OPERATE, all -> all::testDevice);
     for (String verb : MemberRequests.verbs()) {
       COMMANDS.put(verb, new LocalCommand(ADMINISTER, all -> all::answerMember));

@@ -13,6 +13,7 @@ import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.daemon.membership.FailureDetector;
 import dev.drover.daemon.membership.VoterReachability;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.daemon.rules.DiagnosisWithFallback;
@@ -82,10 +83,12 @@ public final class ClusterObserver {
   private final NodeConditionCollector conditions;
   private final AutostartCollector autostartCollector;
   private final DiagnosisWithFallback diagnosis;
+  private final FailureDetector failureDetector;
   private final StoredRulesProblems storedRulesProblems = new StoredRulesProblems();
 
   /** Creates an observer, which asks the other nodes regularly from now on. */
-  public ClusterObserver(CommandDependencies dependencies) {
+  public ClusterObserver(CommandDependencies dependencies, FailureDetector failureDetector) {
+    this.failureDetector = failureDetector;
     Messaging messaging = dependencies.messaging();
     this.dependencies = dependencies;
     this.context = dependencies.context();
@@ -197,6 +200,7 @@ public final class ClusterObserver {
               context.site(), dependencies.health(), state.configuration()));
     } else {
       activeLeader.nodesWithoutReport().stream()
+          .filter(this::isLinked)
           .filter(node -> dependencies.health().problemOf(node) == null)
           .map(HealthProblems::ofMissingReport)
           .forEach(otherProblems::add);
@@ -283,18 +287,24 @@ public final class ClusterObserver {
         context.site().members().stream()
             .filter(member -> !member.name().equals(context.node()))
             .map(member ->
-                new OtherNode(
-                    member.name(),
-                    member.addresses().stream().map(Address::toString).toList(),
-                    linksTo(member.name())));
+                otherNode(
+                    member.name(), member.addresses().stream().map(Address::toString).toList()));
     Stream<OtherNode> workerNodes =
         context.site().workerNodes().stream()
-            .map(name -> new OtherNode(name, List.of(), linksTo(name)));
+            .map(name -> otherNode(name, List.of()));
     // The change in progress says what is wrong with its node, unless a pair needs its vote.
     NodeList nodes = context.site().nodeList();
     return Stream.concat(members, workerNodes)
         .filter(node -> !nodes.isChanging(node.name()) || isAwaitedPartner(node.name()))
         .toList();
+  }
+
+  private OtherNode otherNode(String name, List<String> addresses) {
+    return new OtherNode(
+        name,
+        addresses,
+        linksTo(name),
+        failureDetector.findAwaitedReturn(name, context.clock().instant()).orElse(null));
   }
 
   private boolean isAwaitedPartner(String node) {

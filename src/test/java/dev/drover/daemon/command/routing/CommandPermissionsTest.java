@@ -36,7 +36,7 @@ class CommandPermissionsTest {
       operate: config-plan config-plan-without config-apply config-apply-states amend amend-for
       operate: config-index-confirmed config-verify state-show locate clear cleanup attribute-set fence-test
       administer: fence-confirm node-stop ticket-set ticket-plan policy-plan policy-apply state-export agent
-      operate: checks-run
+      operate: checks-run why-journal
       administer: policy-check-stored policy-restore
       administer: policy-apply-with-message policy-plan-stored policy-restore-revision
       administer: checks-try

@@ -72,7 +72,7 @@ class FencingSlotsTest {
     cluster.succeed("fence-node", Map.of("node", node));
     cluster.runFor(Duration.ofMinutes(1));
     cluster.awaitAllOnline();
-    assertThat(cluster.events()).doesNotContain("peer is no longer part of the cluster");
+    assertThat(cluster.events()).doesNotContain("it does not answer", "it did not answer");
   }
 
   @ParameterizedTest

@@ -41,7 +41,7 @@ class OperatorTextsTest {
   }
 
   @Test
-  void statusExplainsALostNodeInPlainWordsExceptInJson() {
+  void statusExplainsALostNodeInPlainWordsAlsoInJson() {
     try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
       cluster.cutPower("n1");
       cluster.cutPower("n2");
@@ -49,7 +49,7 @@ class OperatorTextsTest {
 
       assertThat(cluster.status()).doesNotContain("peer is");
       assertThat(cluster.succeed("status", Map.of("as", "json")))
-          .contains("n1 is not fenced yet, because peer is no longer part of the cluster");
+          .contains("n1 is not fenced yet, although it does not answer");
     }
   }
 

@@ -115,8 +115,10 @@ class SwitchoverEndpointTest {
 
     assertThat(cluster.isRunning("web", target)).isTrue();
     assertThat(status())
-        .contains(source + " would take over web, which last ran there at ")
+        .contains(source + " would take over web, which ran there before a move at ")
         .doesNotContain("switchover");
+    assertThat(cluster.succeed("status", Map.of("as", "json")))
+        .contains(source + " would take over web, which ran there before a move at ");
   }
 
   @Test

@@ -38,7 +38,7 @@ class TwoMemberFailoverTest {
 
       Runnable powerSupply = cluster.cutPower(first);
       cluster.awaitLog(
-          "because peer is no longer part of the cluster; " + second + " continues alone");
+          "because it did not answer; " + second + " continues alone");
       cluster.awaitRunning("web", second);
       cluster.assertFenced(first);
 
