@@ -13,7 +13,7 @@ steps:
   - when: [reports: {node: n1, name: pingd, value: 0}, reports: {node: n2, name: pingd, value: 0}]
 ---
 scenario: no-failback-to-preferred-node
-# why web: web runs on n2: it moved there at 2026-01-01 00:00:06Z, after n1 was fenced; it stays because of its `resource-stickiness`.
+# why web: web runs on n2: it moved there at 2026-01-01 00:00:06Z, after n1 was fenced at 2026-01-01 00:00:05Z, because it did not answer; it stays because of its `resource-stickiness`.
 # why n1: n1 runs pdu; n1 was fenced at 2026-01-01 00:00:05Z, because it did not answer, and has returned.
 cluster:
   defaults: {resource: {resource-stickiness: 0}}
@@ -279,7 +279,7 @@ steps:
   - when: []
 ---
 scenario: replica-is-too-far-behind
-# why db: db is not promoted: the constraint `stale` bans its promotion on n2 (lag=90, more than 5), and n1 was fenced at 2026-01-01 00:00:07Z.
+# why db: db is not promoted: the constraint `stale` bans its promotion on n2 (lag=90, more than 5), and n1 was fenced at 2026-01-01 00:00:07Z, because it did not answer.
 # why vip: vip does not run: db is not promoted: the constraint `stale` bans its promotion on n2 (lag=90, more than 5), and n1 was fenced at 2026-01-01 00:00:07Z.
 cluster:
   nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
@@ -409,7 +409,7 @@ steps:
   - when: [hangs: {resource: web, operation: stop, on: n1}, fails: {resource: web, operation: monitor, on: n1}]
 ---
 scenario: move-waits-for-fencing
-# why web: web waits for the fencing of n1 before it moves to n2: n1 has to be fenced, but 2 attempts with pdu have failed.
+# why web: web waits for the fencing of n1 before it moves to n2: n1 has to be fenced after a failed stop, but 2 attempts with pdu have failed.
 # why n1: n1 has to be fenced, because the stop of web failed there (error occurred), but 2 attempts with pdu have failed.
 cluster:
   options: {fencing-max-attempts: 2}
@@ -511,7 +511,7 @@ steps:
   - when: [standby: n1]
 ---
 scenario: idle-node-is-fenced
-# why web: web runs on n1: it was there already, and n2 was fenced at 2026-01-01 00:00:05Z.
+# why web: web runs on n1: it has been there since 2026-01-01 00:00:03Z, and no other node is possible now: n2 was fenced at 2026-01-01 00:00:05Z, because it did not answer.
 cluster:
   nodes: [n1, n2]
   resources:
@@ -534,7 +534,7 @@ steps:
   - when: [confirmed-down: n1]
 ---
 scenario: each-node-is-alone
-# why n1: n1 runs nothing: vm1 does not run, because the cluster has no quorum.
+# why n1: n1 runs nothing: vm2 does not run, because it may still run on n2, which is lost and is not fenced: the cluster has no quorum (no-quorum-policy=stop).
 cluster:
   options: {fencing-watchdog-timeout: -1}
   nodes: {n1: {watchdog: 60s}, n2: {watchdog: 60s}, n3: {watchdog: 60s}}

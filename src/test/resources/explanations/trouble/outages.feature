@@ -41,7 +41,8 @@ Feature: Services are down, sick or unknown, or the cluster waits
     When 20 seconds pass
     And node "n1" reports "master-db" as "10"
     And node "n2" reports "master-db" as "5"
-    And the cluster enters maintenance mode
+    Then "db" is promoted on "n1"
+    When the cluster enters maintenance mode
     And node "n1" loses power
 
   # why db-clone: ?
@@ -50,7 +51,8 @@ Feature: Services are down, sick or unknown, or the cluster waits
     When 20 seconds pass
     And node "n1" reports "master-db" as "10"
     And node "n2" reports "master-db" as "5"
-    And fencing device "power" fails
+    Then "db" is promoted on "n1"
+    When fencing device "power" fails
     And node "n1" loses power
 
   # why web: ?
@@ -94,7 +96,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     Given the cluster in "pair.yaml"
     When 20 seconds pass
     And fencing device "power" fails
-    And the network separates "n1" from "n2", and "n2" from the reach addresses
+    And the network separates "n1" from "n2", and "n1" from the reach addresses
 
   # why web: ?
   Scenario: Every start fails
@@ -240,7 +242,8 @@ Feature: Services are down, sick or unknown, or the cluster waits
     When 20 seconds pass
     And node "n1" reports "master-db" as "10"
     And node "n2" reports "master-db" as "5"
-    And option "is-managed" of resource "db-clone" is set to "false"
+    Then "db" is promoted on "n1"
+    When option "is-managed" of resource "db-clone" is set to "false"
     And "db" dies on "n1"
     And 30 seconds pass
 
@@ -265,7 +268,8 @@ Feature: Services are down, sick or unknown, or the cluster waits
     Given the cluster in "three.yaml"
     When 20 seconds pass
     And node "n1" reports "master-db" as "10"
-    And node "n1" loses power
+    Then "db" is promoted on "n1"
+    When node "n1" loses power
 
   # why db-clone: ?
   Scenario: Every promotion fails

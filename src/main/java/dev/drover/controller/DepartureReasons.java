@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Asks a decision why it moves or restarts healthy resources, so that {@code drover why} can still
@@ -69,26 +70,32 @@ final class DepartureReasons {
    *
    * @param stays whether the resource has its role there, and is to have it there next
    * @param hasNextNode whether it is to have its role on any node
+   * @param hasOwnFailure whether the history says why a failed primitive is recovered
    */
   Location note(
       String name,
       Location location,
       List<ResourceAssessment> instances,
       boolean stays,
-      boolean hasNextNode) {
+      boolean hasNextNode,
+      Predicate<ResourceAssessment> hasOwnFailure) {
     Set<String> leaving = location.role() == Role.PROMOTED ? demoted : stopped;
     boolean restarts = false;
+    boolean isRecovered = false;
     boolean hasFailed = false;
     boolean isBusy = false;
     for (ResourceAssessment instance : instances) {
       restarts |= stays && leaving.contains(instance.id());
-      hasFailed |=
-          instance.failed() && (stopped.contains(instance.id()) || demoted.contains(instance.id()));
+      if (instance.failed()
+          && (stopped.contains(instance.id()) || demoted.contains(instance.id()))) {
+        isRecovered = true;
+        hasFailed |= hasOwnFailure.test(instance);
+      }
       isBusy |= instance.pending() != null && instance.pending().task() != Task.MONITOR;
     }
     MoveCause departure = location.departure();
     isFailover |=
-        hasFailed
+        isRecovered
             || (hasNextNode
                 && (departure == MoveCause.NODE_LOST || departure == MoveCause.FAILURE));
     // Until a restart has begun, a new decision may need it for another reason.

@@ -129,7 +129,7 @@ final class LocationUpdate {
     }
     location =
         reasons.note(
-            name, location, instances, isThere && next.contains(location.node()), !next.isEmpty());
+            name, location, instances, isThere && next.contains(location.node()), !next.isEmpty(), causes::hasOwnFailure);
     tracked.add(name);
     if (location != known) {
       changed.put(name, location);

@@ -56,6 +56,16 @@ public final class MoveCauseFinder {
     return lostNodes.contains(name);
   }
 
+  /** The machine of a guest node also counts as failed after a failure inside the guest. */
+  boolean hasOwnFailure(ResourceAssessment failed) {
+    return nodes.values().stream().noneMatch(node -> failed.id().equals(node.container()))
+        || failed.activeOn().stream()
+            .flatMap(node -> state.status().findNode(node).stream())
+            .flatMap(node -> node.findHistory(failed.id()).stream())
+            .flatMap(history -> history.operations().stream())
+            .anyMatch(OperationRecord::hasFailed);
+  }
+
   /**
    * Returns why a primitive leaves its location.
    *

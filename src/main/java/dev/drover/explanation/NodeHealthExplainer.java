@@ -21,6 +21,7 @@ import dev.drover.model.plan.ResourceAssessment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Map.Entry;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -45,16 +46,23 @@ final class NodeHealthExplainer {
             .sources(score, NodeHealth.class)
             .flatMap(health -> partsOf(health.node()))
             .filter(part -> !part.score().equals(Score.ZERO))
-            .flatMap(part -> context.conclusions.sources(part, NodeAttribute.class)));
+            .flatMap(this::attributesBehind));
+  }
+
+  private Stream<Entry<String, String>> attributesBehind(HealthAttributeScore part) {
+    return context
+        .conclusions
+        .sources(part, NodeAttribute.class)
+        .map(attribute -> Map.entry(attribute.name(), attribute.value()));
   }
 
   private Stream<HealthAttributeScore> partsOf(String node) {
     return context.factsAbout(node, HealthAttributeScore.class, HealthAttributeScore::node);
   }
 
-  private List<Reason> describe(Stream<NodeAttribute> attributes) {
+  private List<Reason> describe(Stream<Entry<String, String>> attributes) {
     SortedMap<String, String> values = new TreeMap<>();
-    attributes.forEach(attribute -> values.put(attribute.name(), attribute.value()));
+    attributes.forEach(attribute -> values.put(attribute.getKey(), attribute.getValue()));
     if (values.isEmpty()) {
       return List.of();
     }
@@ -67,17 +75,14 @@ final class NodeHealthExplainer {
   }
 
   /** Returns the attributes of a node that are red, or that lower its health. */
-  private Stream<NodeAttribute> findBadAttributes(NodeAssessment node) {
-    List<NodeAttribute> lowering =
+  private Stream<Entry<String, String>> findBadAttributes(NodeAssessment node) {
+    return Stream.concat(
         partsOf(node.id())
             .filter(part -> part.score().isNegative())
-            .flatMap(part -> context.conclusions.sources(part, NodeAttribute.class))
-            .toList();
-    Stream<NodeAttribute> red =
-        context
-            .factsAbout(node.id(), NodeAttribute.class, NodeAttribute::node)
-            .filter(each -> each.name().startsWith(PREFIX) && RED.equalsIgnoreCase(each.value()));
-    return Stream.concat(lowering.stream(), red);
+            .flatMap(this::attributesBehind),
+        context.attributesOf(node).entrySet().stream()
+            .filter(
+                each -> each.getKey().startsWith(PREFIX) && RED.equalsIgnoreCase(each.getValue())));
   }
 
   private Reason describeUnhealthy(List<NodeAssessment> nodes) {

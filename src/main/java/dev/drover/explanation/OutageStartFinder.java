@@ -10,6 +10,7 @@ import dev.drover.explanation.reason.Reason.Topic;
 import dev.drover.explanation.reason.Relevance;
 import dev.drover.model.NodeKind;
 import dev.drover.model.Role;
+import dev.drover.model.fact.MoveCause;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import java.util.List;
@@ -51,6 +52,7 @@ final class OutageStartFinder {
             context
                 .past
                 .findDeparture(primitive, role)
+                .filter(left -> left.move().cause() != MoveCause.OPERATOR)
                 .map(Moved::event)
                 .map(event -> new Reason.DownAfter(reason, event)))
         .map(answer::because)

@@ -158,8 +158,13 @@ public final class WaitingPairExplanation implements DecisionExplanation {
         .map(StoppedResource::sentence)
         .or(() ->
             Optional.of(WaitingService.of(name, assessment))
-                .filter(WaitingService::hasFailed)
-                .map(failed -> failed.describeWait(List.of(), obstacle.describeWait(partner))));
+                .filter(this::isInTrouble)
+                .map(service -> service.describeWait(List.of(), obstacle.describeWait(partner))));
+  }
+
+  /** Clients may not reach a service that runs on a member without a network. */
+  private boolean isInTrouble(WaitingService service) {
+    return service.hasFailed() || (obstacle == PairObstacle.NO_REACH && service.isWanted());
   }
 
   /** Returns the part of a resource that only the wait keeps from starting or promoting. */

@@ -245,7 +245,7 @@ class PastMovesTest {
             "standby: n3");
     assertThat(why(explanation, "a"))
         .isEqualTo(
-            "a does not run: n3 is in standby, the rule \"A resource leaves a node that rejects it\" bans it from n2 (a rejection), and 1 more reason.");
+            "a does not run: n3 is in standby, n1 was fenced at TIME, and 1 more reason.");
   }
 
   @Test

@@ -133,7 +133,8 @@ class TruthfulSimulationTest {
           resources: [{group: stack, members: [{primitive: web, agent: "systemd:web"}]}]
         steps: [{when: []}, {when: [{loses-power: a}]}]
         """;
-    assertThat(output(scenario, "why", "stack")).contains("web, a member of stack, does not run: ");
+    assertThat(output(scenario, "why", "stack"))
+        .contains("web, a member of stack, is in an unknown state: ");
   }
 
   @Test

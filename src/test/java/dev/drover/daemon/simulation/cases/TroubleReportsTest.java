@@ -57,8 +57,9 @@ class TroubleReportsTest {
   @ValueSource(ints = {2, 3})
   void frozenDaemonIsToldOnceWithTheTimeOfItsFencing(int members) {
     try (ScriptedCluster cluster = start(members)) {
+      Instant frozen = cluster.simulation.startTime.plus(cluster.now());
       cluster.beginFor(Step.Kind.PAUSE_DAEMON, "n1", Duration.ofMinutes(5));
-      cluster.runFor(Duration.ofSeconds(25));
+      cluster.runFor(Duration.ofSeconds(15));
 
       String status = cluster.sendTo("n2", "status", Map.of()).text().replaceAll("\\s+", " ");
       String why = firstLineOfWhy(cluster, "n2", "web");
@@ -72,9 +73,7 @@ class TroubleReportsTest {
 
       var announced = FENCING_TIME.matcher(why).results().findFirst().orElseThrow();
       Instant time = Instant.parse(announced.group(1) + "T" + announced.group(2));
-      cluster.await("n1 is fenced", () -> !cluster.isRunning("web", "n1"));
-      assertThat(cluster.simulation.startTime.plus(cluster.now()))
-          .isBetween(time.minusSeconds(1), time.plusSeconds(10));
+      assertThat(time).isBetween(frozen.plusSeconds(44), frozen.plusSeconds(48));
     }
   }
 
