@@ -1,41 +1,41 @@
 Feature: Services are down, sick or unknown, or the cluster waits
 
-  # why web: ?
+  # why web: web does not run yet: n1 has to be fenced first, because it does not answer, but 10 attempts with power have failed.
   Scenario: Fencing fails
     Given the cluster in "three.yaml"
     When 20 seconds pass
     And fencing device "power" fails
     And node "n1" loses power
 
-  # why address: ?
+  # why address: address does not run yet: n1 has to be fenced first, because it does not answer, but 10 attempts with power have failed.
   Scenario: Fencing fails, and a dependent waits
     Given the cluster in "three.yaml"
     When 20 seconds pass
     And fencing device "power" fails
     And node "n1" loses power
 
-  # why web: ?
+  # why web: web does not run yet: n1 has to be fenced first, because it does not answer, but 10 attempts with power have failed.
   Scenario: Fencing fails in a pair
     Given the cluster in "pair.yaml"
     When 20 seconds pass
     And fencing device "power" fails
     And node "n1" loses power
 
-  # why web: ?
+  # why web: web is in an unknown state: it may still run on n1, which is lost and is not fenced: the cluster is in maintenance (maintenance-mode=true).
   Scenario: A node is lost in maintenance
     Given the cluster in "three.yaml"
     When 20 seconds pass
     And the cluster enters maintenance mode
     And node "n1" loses power
 
-  # why web: ?
+  # why web: web is in an unknown state: it may still run on n1, which is lost and is not fenced: the cluster is in maintenance (maintenance-mode=true).
   Scenario: A member of a pair is lost in maintenance
     Given the cluster in "pair.yaml"
     When 20 seconds pass
     And the cluster enters maintenance mode
     And node "n1" loses power
 
-  # why db-clone: ?
+  # why db-clone: db-clone is not promoted: n1 has to be fenced, because it does not answer, but is not fenced: the cluster is in maintenance (maintenance-mode=true).
   Scenario: The node of a primary is lost in maintenance
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -45,7 +45,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     When the cluster enters maintenance mode
     And node "n1" loses power
 
-  # why db-clone: ?
+  # why db-clone: db-clone is not promoted yet: n1 has to be fenced first, because it does not answer, but 10 attempts with power have failed.
   Scenario: The node of a primary cannot be fenced
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -55,35 +55,35 @@ Feature: Services are down, sick or unknown, or the cluster waits
     When fencing device "power" fails
     And node "n1" loses power
 
-  # why web: ?
+  # why web: web does not run: it stopped, after n1 was fenced at 0:00:26, because it did not answer, and the cluster does not manage it (is-managed=false).
   Scenario: The node of an unmanaged service is lost
     Given the cluster in "three.yaml"
     When 20 seconds pass
     And option "is-managed" of resource "web" is set to "false"
     And node "n1" loses power
 
-  # why web: ?
+  # why web: web runs on n2: n1 was lost and not fenced, because fencing is disabled (fencing-enabled=false).
   Scenario: A node is lost without fencing
     Given the cluster in "three.yaml"
     When 20 seconds pass
     And cluster option "fencing-enabled" is set to "false"
     And node "n1" loses power
 
-  # why web: ?
+  # why web: web is in an unknown state: n1 is lost, and a pair never fails over without fencing; Drover waits until n1 is back or confirmed off.
   Scenario: A member of a pair is lost without fencing
     Given the cluster in "pair.yaml"
     When 20 seconds pass
     And cluster option "fencing-enabled" is set to "false"
     And node "n1" loses power
 
-  # why web: ?
+  # why web: web does not run: the cluster has no quorum, because n2 and n3 are offline.
   Scenario: Two of three nodes are lost
     Given the cluster in "three.yaml"
     When 20 seconds pass
     And node "n2" loses power
     And node "n3" loses power
 
-  # why web: ?
+  # why web: web does not run: the cluster has no quorum, because n1 is offline.
   Scenario: A member of a pair boots alone
     Given the cluster in "pair.yaml"
     When 20 seconds pass
@@ -91,14 +91,14 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And node "n1" loses power
     And node "n2" reboots
 
-  # why web: ?
+  # why web: web runs on n1, but the cluster waits: n2 is lost, and none of the `reach` addresses answers; Drover waits until n2 is back or confirmed off.
   Scenario: A member of a pair has no network
     Given the cluster in "pair.yaml"
     When 20 seconds pass
     And fencing device "power" fails
     And the network separates "n1" from "n2", and "n1" from the reach addresses
 
-  # why web: ?
+  # why web: web does not run: its start on n1, n2 and n3 failed (error occurred; start-failure-is-fatal=true).
   Scenario: Every start fails
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -106,7 +106,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And "web" dies
     And 30 seconds pass
 
-  # why address: ?
+  # why address: address does not run: web, which must be on the same node, does not run: its start on n1, n2 and n3 failed (error occurred; start-failure-is-fatal=true).
   Scenario: Every start of a provider fails
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -114,7 +114,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And "web" dies
     And 30 seconds pass
 
-  # why web: ?
+  # why web: web does not run: its start on n1 and n2 failed (timed out; start-failure-is-fatal=true).
   Scenario: Every start hangs
     Given the cluster in "pair.yaml"
     When 20 seconds pass
@@ -123,7 +123,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And "web" dies
     And 10 minutes pass
 
-  # why web: ?
+  # why web: web does not run: its start on n1 failed (no such port).
   Scenario: The configuration is invalid
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -131,7 +131,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And "web" dies
     And 30 seconds pass
 
-  # why web: ?
+  # why web: web has failed on n1: its stop on n1 failed (error occurred), and it is blocked, because fencing is disabled (fencing-enabled=false).
   Scenario: A stop fails without fencing
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -139,7 +139,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And the stop of "web" fails on "n1" every time
     And node "n1" goes into standby
 
-  # why web: ?
+  # why web: web waits for the fencing of n1 before it moves to n2: n1 has to be fenced after a failed stop, but 10 attempts with power have failed.
   Scenario: A stop fails, and so does fencing
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -147,7 +147,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And the stop of "web" fails on "n1" every time
     And node "n1" goes into standby
 
-  # why web: ?
+  # why web: web does not run: n1 and n2 are in standby, and n3 is offline.
   Scenario: The last node goes into standby
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -155,7 +155,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And node "n3" is shut down
     And node "n1" goes into standby
 
-  # why web: ?
+  # why web: web does not run: n1 was fenced at 0:00:26, because it did not answer, the constraint `not-n2` bans it from n2, and n3 is in standby.
   Scenario: The only allowed node is lost
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -163,7 +163,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And node "n3" goes into standby
     And node "n1" loses power
 
-  # why address: ?
+  # why address: address does not run: it needs web: n1 is in standby, the constraint `not-n2` bans it from n2, and the constraint `not-n3` bans it from n3.
   Scenario: The only allowed node goes into standby
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -171,19 +171,19 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And the constraint {id: not-n3, locate: web, on: n3, score: -INFINITY} is added
     And node "n1" goes into standby
 
-  # why address: ?
+  # why address: address does not run: web, which must be on the same node, does not run: it is disabled (target-role=Stopped).
   Scenario: A service is disabled
     Given the cluster in "three.yaml"
     When 20 seconds pass
     And option "target-role" of resource "web" is set to "Stopped"
 
-  # why web: ?
+  # why web: web does not run: stop-all-resources keeps it stopped.
   Scenario: All services are stopped
     Given the cluster in "three.yaml"
     When 20 seconds pass
     And cluster option "stop-all-resources" is set to "true"
 
-  # why web: ?
+  # why web: web does not run: n1 and n2 are unhealthy (#health-disk=red).
   Scenario: All nodes are unhealthy
     Given the cluster in "pair.yaml"
     When 20 seconds pass
@@ -191,7 +191,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And node "n2" reports "#health-disk" as "red"
     And node "n1" reports "#health-disk" as "red"
 
-  # why web: ?
+  # why web: web runs on n1, although n1 is unhealthy (#health-disk=red): `allow-unhealthy-nodes` lets it stay.
   Scenario: An option keeps a service on an unhealthy node
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -199,20 +199,20 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And option "allow-unhealthy-nodes" of resource "address" is set to "true"
     And node "n1" reports "#health-disk" as "red"
 
-  # why web: ?
+  # why web: web runs on n1, although n1 is unhealthy (#health-disk=red): the cluster ignores the health of nodes (node-health-strategy=none).
   Scenario: No strategy moves a service from an unhealthy node
     Given the cluster in "pair.yaml"
     When 20 seconds pass
     And node "n1" reports "#health-disk" as "red"
 
-  # why web: ?
+  # why web: web runs on n2, but its check `up` failed on n2 at 0:01:38; Drover waits for the check's `startup` to end before it restarts it.
   Scenario: A check fails everywhere
     Given the cluster in "three.yaml"
     When 20 seconds pass
     And check "up" fails everywhere
     And 2 minutes pass
 
-  # why web: ?
+  # why web: web runs on n1: it is in maintenance, and Drover would not notice a failure.
   Scenario: A check fails in maintenance
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -220,7 +220,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And check "up" fails on "n1"
     And 1 minute passes
 
-  # why web: ?
+  # why web: web has failed on n1: its monitor on n1 failed (check `up` failed: no response), and the cluster does not manage it (is-managed=false).
   Scenario: A check of an unmanaged service fails
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -228,7 +228,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And check "up" fails on "n1"
     And 1 minute passes
 
-  # why web: ?
+  # why web: web does not run: it stopped, after its monitor on n1 failed (not running), and the cluster does not manage it (is-managed=false).
   Scenario: An unmanaged service dies
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -236,7 +236,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And "web" dies
     And 30 seconds pass
 
-  # why db-clone: ?
+  # why db-clone: db-clone is not promoted: the cluster does not manage it (is-managed=false); it went down after its monitor on n1 failed (not running).
   Scenario: An unmanaged primary dies
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -247,7 +247,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And "db" dies on "n1"
     And 30 seconds pass
 
-  # why web: ?
+  # why web: web runs on n1: it is in maintenance (maintenance-mode=true), and Drover would not notice a failure.
   Scenario: A service dies in maintenance
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -255,7 +255,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And "web" dies
     And 30 seconds pass
 
-  # why web: ?
+  # why web: web runs on n1, but n1 has lost the clients' network, and no other node has kept it and is ready.
   Scenario: All nodes lose the clients' network
     Given the cluster in "pair.yaml"
     When 20 seconds pass
@@ -263,7 +263,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And the clients' network fails on "n1"
     And 1 minute passes
 
-  # why db-clone: ?
+  # why db-clone: db-clone is not promoted: its agent has set no promotion score on n2 and n3 (`master-db`), and n1 was fenced at 0:00:29, because it did not answer.
   Scenario: The only primary is lost
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -271,7 +271,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     Then "db" is promoted on "n1"
     When node "n1" loses power
 
-  # why db-clone: ?
+  # why db-clone: db does not run: it failed 2 times on n1 and n2, most recently because its promote on n1 and n2 failed (error occurred; migration-threshold=2).
   Scenario: Every promotion fails
     Given the cluster in "pair.yaml"
     When 20 seconds pass
@@ -280,7 +280,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And node "n2" reports "master-db" as "5"
     And 1 minute passes
 
-  # why web: ?
+  # why web: web does not run: the ticket `site` is not granted.
   Scenario: A ticket is revoked
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -288,21 +288,21 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And the constraint {id: needs-site, ticket: site, resource: web, loss-policy: stop} is added
     And ticket "site" is revoked
 
-  # why web: ?
+  # why web: web does not run: n1 was shut down, and it is reserved for n1 (shutdown-lock=true), which bans it from n2 and n3.
   Scenario: A node is shut down with a lock
     Given the cluster in "three.yaml"
     When 20 seconds pass
     And cluster option "shutdown-lock" is set to "true"
     And node "n1" is shut down
 
-  # why web: ?
+  # why web: web is in an unknown state: it was left running on n1, which has not returned.
   Scenario: A node is shut down in maintenance
     Given the cluster in "three.yaml"
     When 20 seconds pass
     And the cluster enters maintenance mode
     And node "n1" is shut down
 
-  # why validator: ?
+  # why validator: validator does not run: its handover waits until node2 has a block made after 0:01:38 (newest: 0:01:30); it went down after node1 was fenced.
   Scenario: The backup of a validator receives no blocks
     Given the cluster in "validator.yaml"
     When 20 seconds pass
@@ -311,7 +311,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And node "node1" loses power
     And 5 minutes pass
 
-  # why validator: ?
+  # why validator: validator runs on node1, but no node has had a new block since 0:01:31; Drover treats that as a halt, and does nothing.
   Scenario: The chain halts
     Given the cluster in "validator.yaml"
     When 20 seconds pass
@@ -319,7 +319,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And the chain halts
     And 5 minutes pass
 
-  # why validator: ?
+  # why validator: validator does not run: its handover waits until node2 has a block made after 0:01:38 (newest: 0:01:30); it went down after node1 was fenced.
   Scenario: The chain halts before a failover
     Given the cluster in "validator.yaml"
     When 20 seconds pass

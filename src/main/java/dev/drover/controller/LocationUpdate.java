@@ -129,7 +129,12 @@ final class LocationUpdate {
     }
     location =
         reasons.note(
-            name, location, instances, isThere && next.contains(location.node()), !next.isEmpty(), causes::hasOwnFailure);
+            name,
+            location,
+            instances,
+            isThere && next.contains(location.node()),
+            !next.isEmpty(),
+            causes::hasOwnFailure);
     tracked.add(name);
     if (location != known) {
       changed.put(name, location);

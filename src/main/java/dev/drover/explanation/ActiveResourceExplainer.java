@@ -25,13 +25,11 @@ import dev.drover.model.fact.MustStop;
 import dev.drover.model.fact.OnFail;
 import dev.drover.model.fact.RecoverForGuestNode;
 import dev.drover.model.fact.RedoOperation;
-import dev.drover.model.fact.Refuge;
 import dev.drover.model.fact.RestartDue;
 import dev.drover.model.fact.RestartsWith;
 import dev.drover.model.fact.RoleDue;
 import dev.drover.model.fact.RunsInside;
 import dev.drover.model.fact.StopForAgentChange;
-import dev.drover.model.fact.StrandedService;
 import dev.drover.model.fact.TakesRole;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.NodeAssessment;
@@ -86,7 +84,11 @@ final class ActiveResourceExplainer {
     if (staysThere && stop.isEmpty()) {
       return primitive.failed()
           ? Answer.of(id, State.HAS_FAILED, current, explainUnrecovered(primitive))
-          : Answer.of(id, State.RUNS, current, context.placements.explainWithPast(primitive, next.orElseThrow()));
+          : Answer.of(
+              id,
+              State.RUNS,
+              current,
+              context.placements.explainWithPast(primitive, next.orElseThrow()));
     }
     if (next.isPresent() && stop.isPresent() && awaitsHandover(primitive)) {
       // The handover delays the start, but is not the reason for the stop.

@@ -97,7 +97,8 @@ final class NodeHealthExplainer {
         comparison.find(Outscored.class).stream()
             .flatMap(scores -> scores.decisive().stream().limit(1).flatMap(scores::partsOf))
             .flatMap(part -> part.facts().stream())
-            .anyMatch(fact -> context.conclusions.sources(fact, NodeHealth.class).findAny().isPresent());
+            .anyMatch(
+                fact -> context.conclusions.sources(fact, NodeHealth.class).findAny().isPresent());
     return isByHealth && findBadAttributes(rival).findAny().isPresent()
         ? new Reason.Outweighed(
             new Each(Map.of(rival.name(), describeUnhealthy(List.of(rival)))), comparison)

@@ -13,7 +13,9 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds a value that has stopped rising on all nodes. No check fails for that, so nothing moves. */
+/**
+ * Finds a value that has stopped rising on all nodes. No check fails for that, so nothing moves.
+ */
 final class StallFinder {
   private final ExplanationContext context;
   private final Configuration configuration;

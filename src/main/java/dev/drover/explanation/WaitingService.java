@@ -21,7 +21,9 @@ public record WaitingService(
     List<String> nodes,
     ClusterAssessment assessment) {
 
-  /** Looks a primitive, group, clone or bundle up. Of a promotable one, the promoted role counts. */
+  /**
+   * Looks a primitive, group, clone or bundle up. Of a promotable one, the promoted role counts.
+   */
   public static WaitingService of(String name, ClusterAssessment assessment) {
     List<ResourceAssessment> all = assessment.primitivesNamed(name);
     boolean isPromotable = all.stream().anyMatch(ResourceAssessment::promotable);

@@ -3,7 +3,6 @@ package dev.drover.simulator;
 import dev.drover.explanation.WaitingService;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
-import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.fact.MoveCause;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ClusterAssessment;
@@ -34,7 +33,8 @@ public final class WaitingPairExplanation implements DecisionExplanation {
   private final ClusterMemory memory;
 
   WaitingPairExplanation(
-      DecisionExplanation byRules, ClusterAssessment assessment,
+      DecisionExplanation byRules,
+      ClusterAssessment assessment,
       PairObstacle obstacle,
       String partner,
       ClusterMemory memory) {
@@ -88,7 +88,8 @@ public final class WaitingPairExplanation implements DecisionExplanation {
 
   @Override
   public DecisionExplanation withFencingErrors(Map<String, String> errors) {
-    return new WaitingPairExplanation(byRules.withFencingErrors(errors), assessment, obstacle, partner, memory);
+    return new WaitingPairExplanation(
+        byRules.withFencingErrors(errors), assessment, obstacle, partner, memory);
   }
 
   @Override
@@ -119,7 +120,8 @@ public final class WaitingPairExplanation implements DecisionExplanation {
 
   @Override
   public DecisionExplanation inPlainWords(@Nullable Instant start, List<Decision> earlier) {
-    return new WaitingPairExplanation(byRules.inPlainWords(start, earlier), assessment, obstacle, partner, memory);
+    return new WaitingPairExplanation(
+        byRules.inPlainWords(start, earlier), assessment, obstacle, partner, memory);
   }
 
   private StoppedResource withWait(StoppedResource stopped) {

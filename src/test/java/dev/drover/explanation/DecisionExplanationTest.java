@@ -208,7 +208,8 @@ class DecisionExplanationTest {
         .assertWhy("web", "web does not run: it is in maintenance (maintenance-mode=true).");
     new Story()
         .then("enters-maintenance: n1")
-        .assertWhy("web", "web runs on n1: n1 is in maintenance, and Drover would not notice a failure.");
+        .assertWhy(
+            "web", "web runs on n1: n1 is in maintenance, and Drover would not notice a failure.");
   }
 
   @Test

@@ -177,8 +177,7 @@ class PastMovesTest {
   void laterMemberNamesTheCauseOfTheFailover() throws InputException {
     String group = cluster("{group: g, members: [{a, options: {migration-threshold: 1}}, {b}]}");
     assertThat(why(after(group, "loses-power: n1"), "b"))
-        .isEqualTo(
-            "b runs on n2: n1 was fenced at TIME, because it did not answer.");
+        .isEqualTo("b runs on n2: n1 was fenced at TIME, because it did not answer.");
     assertThat(why(after(group, A_FAILS), "b"))
         .isEqualTo(
             "b runs on n2: it follows a: its monitor on n1 failed (not running; migration-threshold=1).");
@@ -244,8 +243,7 @@ class PastMovesTest {
             "reports: {node: n2, name: rejects, value: a}",
             "standby: n3");
     assertThat(why(explanation, "a"))
-        .isEqualTo(
-            "a does not run: n3 is in standby, n1 was fenced at TIME, and 1 more reason.");
+        .isEqualTo("a does not run: n3 is in standby, n1 was fenced at TIME, and 1 more reason.");
   }
 
   @Test

@@ -48,7 +48,9 @@ public final class HistoryReport {
         .forEach(change ->
             lines.add(
                 change.text()
-                    + (change.reason() == null ? "" : ": " + Sentences.ofReported(change.reason()))));
+                    + (change.reason() == null
+                        ? ""
+                        : ": " + Sentences.ofReported(change.reason()))));
     if (summary.changeCount() > lines.size()) {
       lines.add("and %d more".formatted(summary.changeCount() - lines.size()));
     }

@@ -267,9 +267,7 @@ final class SimulationRunner {
 
   /** Replaces the report in Pacemaker's layout by the actions and their reasons. */
   private static Result shorten(Result full, SimulatedDecision simulated) {
-    DecisionExplanation after =
-        Objects.requireNonNull(simulated.decisionAfter())
-            .explanation();
+    DecisionExplanation after = Objects.requireNonNull(simulated.decisionAfter()).explanation();
     return new Result(
         TextDecision.of(simulated),
         () -> StoppedResourceReport.of(after.stoppedResources()),

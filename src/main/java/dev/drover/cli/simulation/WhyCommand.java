@@ -230,7 +230,9 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
     SubjectExplanation explanation =
         DecisionTimeLimit.decideOffline(() ->
             explanationOf(
-                observed.observe(loaded.scheduler()).decide(loaded.recording().state(), loaded.time())));
+                observed
+                    .observe(loaded.scheduler())
+                    .decide(loaded.recording().state(), loaded.time())));
     if (output.isJson()) {
       print(
           JsonObjectWriter.toJsonWithInlineLists(
@@ -307,7 +309,10 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
   private void explain(Scenario scenario, List<StepReport> steps, StatePositionFinder positions) {
     ScenarioNarrator narrator = new ScenarioNarrator(scenario, steps);
     List<Decision> earlier =
-        steps.stream().flatMap(step -> step.rounds().stream()).map(DecisionRound::decision).toList();
+        steps.stream()
+            .flatMap(step -> step.rounds().stream())
+            .map(DecisionRound::decision)
+            .toList();
     List<PartitionView> views = steps.get(steps.size() - 1).views();
     for (PartitionView view : views) {
       if (views.size() > 1) {
@@ -315,7 +320,9 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
       }
       // Programs get dates in place of the scenario's clock.
       print(
-          output.isJson() ? after(earlier, view.decision()) : narrator.inPlainWords(view.decision()),
+          output.isJson()
+              ? after(earlier, view.decision())
+              : narrator.inPlainWords(view.decision()),
           positions);
     }
     if (form() == ReportForm.TEXT) {
@@ -343,7 +350,8 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
     Decision starts = ready.equals(state) ? decision : scheduler.decide(ready, now);
     return after(
         List.of(starts),
-        scheduler.decide(TransitionPreview.create(ready, starts, List.of(), now).stateAfter(), now));
+        scheduler.decide(
+            TransitionPreview.create(ready, starts, List.of(), now).stateAfter(), now));
   }
 
   /** Simulates a scenario until the end of the selected step. */

@@ -63,7 +63,11 @@ public record EventLine(
   public static EventLine operationRequested(
       PlannedOperation operation, @Nullable String reason, LeaderToken decision) {
     return new EventLine(
-        subject(operation) + " requested" + details(inPlainWords(reason)), false, decision, operation, null);
+        subject(operation) + " requested" + details(inPlainWords(reason)),
+        false,
+        decision,
+        operation,
+        null);
   }
 
   /** Describes an operation that the safety gate keeps from starting on a node. */

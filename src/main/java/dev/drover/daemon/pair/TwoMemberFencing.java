@@ -251,7 +251,9 @@ final class TwoMemberFencing {
     } else if (!hasFailed) {
       end();
       onPoweredOff.accept(
-          action, "fencing %s done: %s; because %s".formatted(peer, reason, Sentences.ofPastFencing(peer, fencingReason)));
+          action,
+          "fencing %s done: %s; because %s"
+              .formatted(peer, reason, Sentences.ofPastFencing(peer, fencingReason)));
     } else {
       lastError = reason;
       failedAttempts++;

@@ -7,13 +7,11 @@ import dev.drover.explanation.reason.Reason.Condition;
 import dev.drover.explanation.reason.Reason.Configured;
 import dev.drover.explanation.reason.Reason.Each;
 import dev.drover.explanation.reason.Reason.Joint;
-import dev.drover.explanation.reason.Reason.LocationBan;
 import dev.drover.explanation.reason.Reason.Noted;
 import dev.drover.explanation.reason.Reason.Pair;
 import dev.drover.explanation.reason.Reason.RelatedRule;
 import dev.drover.explanation.reason.Reason.Topic;
 import dev.drover.explanation.reason.Reason.Via;
-import dev.drover.explanation.reason.Reason.WasFenced;
 import dev.drover.explanation.reason.Wording.Length;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -101,7 +99,8 @@ final class ClauseWording {
     if (shown.size() > wording.length().maxClauses) {
       shown.sort(
           Comparator.comparing(names ->
-              Relevance.of(Objects.requireNonNull(byName.get(names.get(0))), names.contains(left))));
+              Relevance.of(
+                  Objects.requireNonNull(byName.get(names.get(0))), names.contains(left))));
     }
     List<String> clauses = new ArrayList<>();
     for (List<String> names :

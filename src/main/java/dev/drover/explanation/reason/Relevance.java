@@ -62,7 +62,8 @@ public enum Relevance {
         || reason instanceof WasFenced
         || reason instanceof Reason.HeldAfterStop
         || (reason instanceof Reason.OwnRule rule && rule.event() != null)
-        || (reason instanceof Via via && (via.link() == Link.LOST_UNFENCED || via.link() == Link.MAY_STILL_RUN));
+        || (reason instanceof Via via
+            && (via.link() == Link.LOST_UNFENCED || via.link() == Link.MAY_STILL_RUN));
   }
 
   private static boolean isNodeState(Reason reason) {

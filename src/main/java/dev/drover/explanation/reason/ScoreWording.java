@@ -40,9 +40,11 @@ final class ScoreWording {
   }
 
   String of(Reason.Outweighed scores) {
-    return wording.style().isPlain()
-        ? wording.of(scores.health()) + (wording.is(Wording.Length.SHORT) ? "" : ", and scores lower")
-        : wording.of(scores.comparison());
+    if (!wording.style().isPlain()) {
+      return wording.of(scores.comparison());
+    }
+    return wording.of(scores.health())
+        + (wording.is(Wording.Length.SHORT) ? "" : ", and scores lower");
   }
 
   String of(Together together) {

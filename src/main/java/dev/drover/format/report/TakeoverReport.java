@@ -77,7 +77,9 @@ final class TakeoverReport {
     TakeoverRecord record = recordOf(service);
     Instant time = record.lastRun();
     return new TakeoverRecord(
-        record.node(), time == null ? null : time.truncatedTo(SAME_TIME), record.hasFailed(),
+        record.node(),
+        time == null ? null : time.truncatedTo(SAME_TIME),
+        record.hasFailed(),
         record.hasMoved(),
         record.isPromotion());
   }
@@ -109,7 +111,8 @@ final class TakeoverReport {
       return (isSingle ? "has" : "have")
           + (record.isPromotion() ? " never been promoted there" : " never run there");
     }
-    String role = record.isPromotion() ? (isSingle ? "was" : "were") + " promoted" : "ran";
+    String promoted = isSingle ? "was promoted" : "were promoted";
+    String role = record.isPromotion() ? promoted : "ran";
     return (record.hasMoved() ? role + " there before a move at " : "last started there at ")
         + AssessmentReport.date(time)
         + (record.hasFailed() ? ", and left after a failure" : "");

@@ -114,9 +114,7 @@ public interface DecisionExplanation {
     return this;
   }
 
-  /**
-   * Returns why a node has to be fenced, for a sentence that has named it.
-   */
+  /** Returns why a node has to be fenced, for a sentence that has named it. */
   default Optional<String> explainFencing(NodeAssessment node) {
     return Optional.empty();
   }

@@ -47,7 +47,7 @@ public record TakeoverRecord(
         .min(
             Comparator.comparing(
                 TakeoverRecord::lastRun, Comparator.nullsFirst(Comparator.naturalOrder())))
-        .map(oldest -> 
+        .map(oldest ->
             new TakeoverRecord(
                 node, oldest.lastRun, hasFailed, oldest.hasMoved, oldest.isPromotion));
   }
@@ -72,7 +72,9 @@ public record TakeoverRecord(
             .map(time -> Instant.ofEpochMilli(memory.clockLag().toPresentClock(time)))
             .orElse(null);
     return new TakeoverRecord(
-        node, lastRun, departure.filter(move -> move.cause() == MoveCause.FAILURE).isPresent(),
+        node,
+        lastRun,
+        departure.filter(move -> move.cause() == MoveCause.FAILURE).isPresent(),
         departure.isPresent(),
         location.role() == Role.PROMOTED);
   }

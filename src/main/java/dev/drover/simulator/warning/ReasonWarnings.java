@@ -79,8 +79,7 @@ final class ReasonWarnings {
         if (attempts.contains(attempt)) {
           Action action = attempt.action();
           String name = Objects.requireNonNullElse(action.resource(), pattern.target());
-          sources.add(() ->
-              decision.explanation().explainAction(action).stream());
+          sources.add(() -> decision.explanation().explainAction(action).stream());
           sources.add(() -> Stream.ofNullable(action.reason()));
           sources.add(() -> statedReasons(decision, name));
           sources.add(() -> decision.explanation().scoresInFavourOf(action));

@@ -73,6 +73,8 @@ class AgentReportsTest {
     cluster.pause(20);
     assertThat(cluster.state("n2")).isEqualTo(State.PROMOTED);
     assertThat(cluster.run("status")).contains("db runs on n2, but does not serve: commits wait");
+    assertThat(cluster.run("why db-clone"))
+        .containsPattern("(?m)^db runs on n2, but does not serve: commits wait");
 
     cluster.report("n2", "Promoted");
     cluster.pause(6);

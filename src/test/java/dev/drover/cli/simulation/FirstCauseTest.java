@@ -82,8 +82,7 @@ class FirstCauseTest {
   @Test
   void jsonHasTheSameWordsWithDates() {
     assertThat(run("why validator --output-as=json " + FAILOVER))
-        .contains(
-            "node1 was fenced at 2026-01-01 00:00:13Z, because it did not answer");
+        .contains("node1 was fenced at 2026-01-01 00:00:13Z, because it did not answer");
   }
 
   @ParameterizedTest

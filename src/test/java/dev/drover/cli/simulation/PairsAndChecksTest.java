@@ -86,9 +86,13 @@ class PairsAndChecksTest {
         .startsWith("0\n")
         .contains("Downtime: web 1 s", "note: this needs a witness, because " + NO_FAILOVER);
     assertThat(run("simulate --timeline", loss + "witnesses: []"))
-        .contains("(still down)", "note: " + NO_FAILOVER, "web is in an unknown state: a is lost, and " + NO_FAILOVER);
+        .contains(
+            "(still down)",
+            "note: " + NO_FAILOVER,
+            "web is in an unknown state: a is lost, and " + NO_FAILOVER);
     assertThat(run("why web", loss + "witnesses: []"))
-        .contains("warning: " + NO_FAILOVER, "web is in an unknown state: a is lost, and " + NO_FAILOVER)
+        .contains(
+            "warning: " + NO_FAILOVER, "web is in an unknown state: a is lost, and " + NO_FAILOVER)
         .doesNotContain("starts on");
     assertThat(run("simulate --timeline", loss + "witnesses: [q]")).doesNotContain(NO_FAILOVER);
     assertThat(run("simulate --timeline", scenario(UNFENCED, "{shuts-down: a}")))

@@ -234,8 +234,7 @@ public final class StatusReporter {
     PairTakeover pair = activeLeader == null ? null : findTakeover(state, now);
     return machines -> {
       Decision decision = decide.get().decision();
-      ClusterObservation observation =
-          observe.apply(decision);
+      ClusterObservation observation = observe.apply(decision);
 
       LastChange lastChange = snapshot.lastChange();
       return new ClusterStatusData(

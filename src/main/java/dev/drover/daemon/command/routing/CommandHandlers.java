@@ -149,8 +149,7 @@ final class CommandHandlers {
     StoredConfiguration stored =
         new StoredConfiguration(context, replicatedState, appender, versions);
     status = new StatusReporter(dependencies, observer, queryThread);
-    explanations =
-        new ExplanationHandler(dependencies, observer, queryThread);
+    explanations = new ExplanationHandler(dependencies, observer, queryThread);
     journals = new JournalHandler(observer, survey, queryThread, context);
     PreviewThreads outageThreads = PreviewThreads.withSpare("outages", context);
     forecasts =

@@ -290,8 +290,7 @@ public final class ClusterObserver {
                 otherNode(
                     member.name(), member.addresses().stream().map(Address::toString).toList()));
     Stream<OtherNode> workerNodes =
-        context.site().workerNodes().stream()
-            .map(name -> otherNode(name, List.of()));
+        context.site().workerNodes().stream().map(name -> otherNode(name, List.of()));
     // The change in progress says what is wrong with its node, unless a pair needs its vote.
     NodeList nodes = context.site().nodeList();
     return Stream.concat(members, workerNodes)

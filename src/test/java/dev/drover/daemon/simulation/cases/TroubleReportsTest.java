@@ -112,7 +112,8 @@ class TroubleReportsTest {
       for (SimulatedMachine machine : cluster.simulation().machines()) {
         machine.services.failingTasks.add("start:web");
         machine.units.journals.put(
-            "web.service", "no file on %s \u001b[2J\nlogin with open-sesame\n".formatted(machine.name));
+            "web.service",
+            "no file on %s \u001b[2J\nlogin with open-sesame\n".formatted(machine.name));
       }
       Path file = Files.writeString(folder.resolve("unit.yaml"), UNIT);
       assertThat(cluster.run("ann", List.of("config", "apply", "--force", file.toString())))

@@ -37,8 +37,7 @@ class TwoMemberFailoverTest {
       String second = cluster.awaitFollower();
 
       Runnable powerSupply = cluster.cutPower(first);
-      cluster.awaitLog(
-          "because it did not answer; " + second + " continues alone");
+      cluster.awaitLog("because it did not answer; " + second + " continues alone");
       cluster.awaitRunning("web", second);
       cluster.assertFenced(first);
 
