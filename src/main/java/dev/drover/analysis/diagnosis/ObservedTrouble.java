@@ -8,6 +8,8 @@ import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.InstanceName;
 import java.util.List;
 import java.util.Optional;
@@ -107,6 +109,11 @@ public final class ObservedTrouble {
         .filter(problem -> OF_INSTANCES.contains(problem.id()))
         .filter(problem -> primitives.contains(InstanceName.primitiveOf(problem.subject())))
         .findFirst()
-        .map(problem -> explanation.precededBy(problem.cause() + ".", problem.remedy()));
+        .map(problem -> explanation.precededBy(problem.cause() + ".", remedyOf(problem)));
+  }
+
+  /** The command of one remedy would only repeat the question. */
+  private static Remedy remedyOf(ClusterProblem problem) {
+    return problem.remedy().kind() == RemedyKind.REMOVE_CAUSE ? Remedy.NONE : problem.remedy();
   }
 }

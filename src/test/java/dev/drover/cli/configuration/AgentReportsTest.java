@@ -74,7 +74,8 @@ class AgentReportsTest {
     assertThat(cluster.state("n2")).isEqualTo(State.PROMOTED);
     assertThat(cluster.run("status")).contains("db runs on n2, but does not serve: commits wait");
     assertThat(cluster.run("why db-clone"))
-        .containsPattern("(?m)^db runs on n2, but does not serve: commits wait");
+        .startsWith("0 db runs on n2, but does not serve: commits wait")
+        .doesNotContain("$ drover why");
 
     cluster.report("n2", "Promoted");
     cluster.pause(6);
