@@ -23,7 +23,6 @@ import dev.drover.model.fact.ClassifiedResult.Outcome;
 import dev.drover.model.fact.FailureResponse;
 import dev.drover.model.fact.Frozen;
 import dev.drover.model.fact.HasReason;
-import dev.drover.model.fact.HealthAttributeScore;
 import dev.drover.model.fact.HeldWithoutFencing;
 import dev.drover.model.fact.HistorySummary;
 import dev.drover.model.fact.InMaintenance;
@@ -33,7 +32,6 @@ import dev.drover.model.fact.LocationPreference;
 import dev.drover.model.fact.LockedToNode;
 import dev.drover.model.fact.ManagementSuspended;
 import dev.drover.model.fact.MustNotBePlaced;
-import dev.drover.model.fact.NodeAttribute;
 import dev.drover.model.fact.NodeHealth;
 import dev.drover.model.fact.OnFail;
 import dev.drover.model.fact.Pinned;
@@ -66,7 +64,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -118,7 +115,7 @@ final class FactExplainer {
     boolean namesNode = derived.all().anyMatch(each -> isAboutNode(each, node));
     Reason ban = namesNode ? derived : new Banned(derived, effect, node);
     return findOwnRule(fact, fact instanceof AvoidsNode ? Effect.REPELS : effect, node, ban)
-        .orElseGet(() -> new Noted(ban, findHealth(fact)))
+        .orElseGet(() -> new Noted(ban, context.health.findNotes(fact)))
         .citing(List.of(fact));
   }
 
@@ -386,23 +383,6 @@ final class FactExplainer {
             Task.STOP.matches(failure.task()) && onFail == OnFail.FENCE
                 ? failure
                 : failure.by("on-fail", onFail.name().toLowerCase(Locale.ROOT)));
-  }
-
-  /** Returns the health attributes behind a score, as one note or none. */
-  List<Reason> findHealth(Object score) {
-    String attributes =
-        context
-            .conclusions
-            .sources(score, NodeHealth.class)
-            .flatMap(health ->
-                context.factsAbout(
-                    health.node(), HealthAttributeScore.class, HealthAttributeScore::node))
-            .filter(part -> !part.score().equals(Score.ZERO))
-            .flatMap(part -> context.conclusions.sources(part, NodeAttribute.class))
-            .map(attribute -> attribute.name() + "=" + attribute.value())
-            .sorted()
-            .collect(Collectors.joining(", "));
-    return attributes.isEmpty() ? List.of() : List.of(Topic.QUOTED.of(attributes));
   }
 
   /** Returns the reason that a rule has put into its conclusion; null if it gives none. */

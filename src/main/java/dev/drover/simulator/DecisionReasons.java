@@ -6,7 +6,6 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.Derivation;
 import dev.drover.model.plan.Decision.ResourcePlacement;
-import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.InstanceName;
@@ -172,12 +171,10 @@ public final class DecisionReasons {
                     || words.contains(action.task().text())
                     || action.resource() == null);
     return decisions.stream()
-        .flatMap(decision -> {
-          DecisionExplanation plain = decision.explanation().inPlainWords(null, List.of());
-          return decision.transition().executedActions().stream()
-              .filter(isMeant)
-              .flatMap(action -> plain.explainAction(action).stream());
-        });
+        .flatMap(decision ->
+            decision.transition().executedActions().stream()
+                .filter(isMeant)
+                .flatMap(action -> decision.explanation().explainAction(action).stream()));
   }
 
   /** Returns whether a reason contains the words, in upper or lower case. */

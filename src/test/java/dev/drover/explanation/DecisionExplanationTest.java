@@ -208,7 +208,8 @@ class DecisionExplanationTest {
         .assertWhy("web", "web does not run: it is in maintenance (maintenance-mode=true).");
     new Story()
         .then("enters-maintenance: n1")
-        .assertWhy("web", "web runs on n1: n1 is in maintenance.");
+        .assertWhy(
+            "web", "web runs on n1: n1 is in maintenance, and Drover would not notice a failure.");
   }
 
   @Test
@@ -300,7 +301,7 @@ class DecisionExplanationTest {
         .then("fence-device-fails: power", "loses-power: n1")
         .assertWhy(
             "web",
-            "web does not run yet: n1 has to be fenced first, because peer is no longer part of the cluster, but 2 attempts with power have failed.");
+            "web does not run yet: n1 has to be fenced first, because it does not answer, but 2 attempts with power have failed.");
   }
 
   @Test
@@ -312,7 +313,7 @@ class DecisionExplanationTest {
         .then("fence-device-fails: power", "loses-power: n1")
         .assertWhy(
             "web",
-            "web does not run: n1 has to be fenced, because peer is no longer part of the cluster, but 2 attempts with power have failed, and n2 is in standby.");
+            "web does not run: n1 has to be fenced, because it does not answer, but 2 attempts with power have failed, and n2 is in standby.");
   }
 
   @Test
@@ -462,7 +463,7 @@ class DecisionExplanationTest {
         .then("fence-device-fails: power", "loses-power: n1")
         .assertWhy(
             "n1",
-            "n1 has to be fenced, because peer is no longer part of the cluster, but 2 attempts with power have failed.");
+            "n1 has to be fenced, because it does not answer, but 2 attempts with power have failed.");
   }
 
   @Test

@@ -39,6 +39,14 @@ final class ScoreWording {
     return claim + factors(scores, scores.higher().unit());
   }
 
+  String of(Reason.Outweighed scores) {
+    if (!wording.style().isPlain()) {
+      return wording.of(scores.comparison());
+    }
+    return wording.of(scores.health())
+        + (wording.is(Wording.Length.SHORT) ? "" : ", and scores lower");
+  }
+
   String of(Together together) {
     Outscored scores = together.find(Outscored.class).orElseThrow();
     Via primary = together.reason().end();

@@ -4,10 +4,7 @@ import dev.drover.explanation.reason.Reason.About;
 import dev.drover.explanation.reason.Reason.AfterEvent;
 import dev.drover.explanation.reason.Reason.Colocated;
 import dev.drover.explanation.reason.Reason.Condition;
-import dev.drover.explanation.reason.Reason.Each;
-import dev.drover.explanation.reason.Reason.Link;
 import dev.drover.explanation.reason.Reason.LocationBan;
-import dev.drover.explanation.reason.Reason.NeedsFencing;
 import dev.drover.explanation.reason.Reason.Noted;
 import dev.drover.explanation.reason.Reason.OtherAction;
 import dev.drover.explanation.reason.Reason.OwnRule;
@@ -15,38 +12,16 @@ import dev.drover.explanation.reason.Reason.RelatedRule;
 import dev.drover.explanation.reason.Reason.Shortage;
 import dev.drover.explanation.reason.Reason.Tie;
 import dev.drover.explanation.reason.Reason.Topic;
-import dev.drover.explanation.reason.Reason.Via;
 import dev.drover.explanation.reason.Wording.Length;
 import dev.drover.model.config.LocationConstraint;
 import java.util.Optional;
 
-/** Shortens a reason to its nearest cause, or to the setting or rule that decided. */
+/** Shortens a reason to the setting or rule that decided. */
 final class SummaryWording {
   private final Wording wording;
 
   SummaryWording(Wording wording) {
     this.wording = wording;
-  }
-
-  /** Words only the nearest cause, or else the setting or rule that decided. */
-  String brief(Reason cited) {
-    Reason reason = cited.bare();
-    if (reason instanceof Each each && each.causes().size() == 1) {
-      return brief(each.causes().get(0));
-    } else if (reason instanceof Tie tie) {
-      return "equal scores; " + wording.of(tie.reason());
-    } else if (reason instanceof NeedsFencing fencing) {
-      return "the fencing of " + fencing.node();
-    } else if (reason instanceof Via via
-        && (via.link() == Link.PRIMARY_THERE || via.link() == Link.PROMOTED_THERE)) {
-      return "it follows " + via.name();
-    } else if (reason instanceof Colocated apart
-        && apart.further() == null
-        && apart.rule() == null
-        && apart.colocation().score().isNegative()) {
-      return "it must stay apart from " + ObstacleWording.other(apart);
-    }
-    return wording.decider(reason).orElseGet(() -> wording.of(reason));
   }
 
   String toRemember(Reason reason) {

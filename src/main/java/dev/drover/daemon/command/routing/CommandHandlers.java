@@ -43,6 +43,7 @@ import dev.drover.daemon.command.nodes.PowerOffCheck;
 import dev.drover.daemon.command.reports.ActivityHandler;
 import dev.drover.daemon.command.reports.EventFormatter;
 import dev.drover.daemon.command.reports.ExplanationHandler;
+import dev.drover.daemon.command.reports.JournalHandler;
 import dev.drover.daemon.command.reports.RecordingHandler;
 import dev.drover.daemon.command.reports.StateExporter;
 import dev.drover.daemon.command.reports.StatusReporter;
@@ -96,6 +97,7 @@ final class CommandHandlers {
   final ReplicatedState replicatedState;
   final StatusReporter status;
   final ExplanationHandler explanations;
+  final JournalHandler journals;
   final ReadinessHandler readiness;
   final StateExporter exporter;
   final RecordingHandler recordings;
@@ -149,9 +151,8 @@ final class CommandHandlers {
     StoredConfiguration stored =
         new StoredConfiguration(context, replicatedState, appender, versions);
     status = new StatusReporter(dependencies, observer, queryThread);
-    explanations =
-        new ExplanationHandler(
-            context, replicatedState, rules, dependencies.failover(), queryThread);
+    explanations = new ExplanationHandler(dependencies, observer, queryThread);
+    journals = new JournalHandler(observer, survey, queryThread, context);
     PreviewThreads outageThreads = PreviewThreads.withSpare("outages", context);
     forecasts =
         new CommandForecasts(context, dependencies.readiness().reader(), stored, outageThreads);
