@@ -389,19 +389,6 @@
 
   <build>
     <finalName>drover</finalName>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <!-- what the demo runs, wherever it is installed -->
-        <directory>scenarios/validator-pair</directory>
-        <includes>
-          <include>cluster.yaml</include>
-        </includes>
-        <targetPath>dev/drover/cli/demo</targetPath>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -42,6 +42,7 @@ public final class ClusterStore implements ConfigurationStore {
   private final ClusterSession session;
   private final boolean isForced;
   private final Map<String, Configuration> configurationsByText = new HashMap<>();
+  private final List<String> remarks = new ArrayList<>();
 
   private ShownConfiguration shown = new ShownConfiguration(0, "");
   private ForecastScope forecastScope = ForecastScope.FULL;
@@ -134,7 +135,17 @@ public final class ClusterStore implements ConfigurationStore {
 
   /** Sends a command that changes overrides, and describes its result. */
   CommandResponse commit(OperatorRequest request) throws IOException {
-    return CommandResponse.ok(describeChange(request(request)));
+    CommandResponse response = request(request);
+    String explanation = requireCommitted(response).explanation();
+    if (!explanation.isEmpty()) {
+      remarks.add(explanation);
+    }
+    return CommandResponse.ok(describeChange(response));
+  }
+
+  /** Returns what the messages about the stored changes say beside the configuration's index. */
+  public List<String> remarks() {
+    return List.copyOf(remarks);
   }
 
   /** Describes the response to a change: an index, and possibly why the change has no effect. */
@@ -348,7 +359,9 @@ public final class ClusterStore implements ConfigurationStore {
       checkpoints().save(shown);
       return "";
     } catch (IOException e) {
-      return "\nwarning: could not save a checkpoint of the configuration: " + e;
+      String warning = "warning: could not save a checkpoint of the configuration: " + e;
+      remarks.add(warning);
+      return "\n" + warning;
     }
   }
 

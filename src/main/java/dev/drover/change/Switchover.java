@@ -102,9 +102,7 @@ public final class Switchover {
   private boolean hasEnded(Consumer<String> onProgress) {
     SwitchoverProgress latest = ask().orElse(progress);
     if (latest.hasEnded()) {
-      // A leader that has not ended the return itself does not know why it began.
-      boolean lacksCause = progress.phase() == Phase.RETURNING && latest.phase() == null;
-      progress = lacksCause ? new SwitchoverProgress(Stage.FAILED, progress.text()) : latest;
+      progress = progress.followedBy(latest);
     } else if (!latest.isAsFarAs(progress) && !latest.isAsFarAs(report.progress())) {
       onProgress.accept(latest.text());
       progress = latest;

@@ -11,7 +11,6 @@ import dev.drover.cli.demo.DemoFolder;
 import dev.drover.cli.demo.FreePorts;
 import dev.drover.client.CommandClient;
 import dev.drover.format.InputException;
-import dev.drover.format.PackagedText;
 import dev.drover.loading.DefaultScheduler;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
 import dev.drover.protocol.TypedResults;
@@ -48,11 +47,10 @@ import picocli.CommandLine.Spec;
     description = {
       "Try out a live cluster on this machine.",
       "Two members and a witness run as processes on 127.0.0.1, with dummy services and a fencing device that kills nodes.",
-      "The prompt shows what to try. `quit`, the end of the input or Ctrl-C stops the cluster."
+      "It prints what to try, and the address of its web console. `quit`, the end of the input or Ctrl-C stops the cluster."
     },
     footer = "  drover demo --directory try")
 final class DemoCommand implements Callable<Integer> {
-  private static final String CLUSTER_FILE = "scenarios/validator-pair/cluster.yaml";
   private static final int CERTIFICATE_DAYS = 60;
 
   @Option(
@@ -79,7 +77,7 @@ final class DemoCommand implements Callable<Integer> {
         new DemoCluster(
             folder, requestedFolder != null, daemonCommand(), commandRunner, out, terminal)) {
       Runtime.getRuntime().addShutdownHook(new Thread(demo::close, "end"));
-      demo.startCluster(readClusterFile());
+      demo.startCluster();
       demo.runPrompt(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
     }
     return ExitCode.OK.number();
@@ -96,7 +94,7 @@ final class DemoCommand implements Callable<Integer> {
   private static NewClusterNodes createNodes() throws IOException {
     int nodes = DemoCluster.MEMBERS.size() + 1;
     int port = FreePorts.findConsecutive(2 * nodes, new Random());
-    NewClusterNodes clusterNodes = new NewClusterNodes("validator-pair", port + nodes);
+    NewClusterNodes clusterNodes = new NewClusterNodes(DemoCluster.NAME, port + nodes);
     for (String member : DemoCluster.MEMBERS) {
       clusterNodes.add(member + "=127.0.0.1:" + port++, PeerRole.MEMBER);
     }
@@ -125,14 +123,6 @@ final class DemoCommand implements Callable<Integer> {
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
         .map(entry -> Path.of(entry).toAbsolutePath().toString())
         .collect(Collectors.joining(File.pathSeparator));
-  }
-
-  private static String readClusterFile() throws IOException {
-    Path file = DefaultScheduler.installationFolder().resolve(CLUSTER_FILE);
-    if (Files.exists(file)) {
-      return Files.readString(file);
-    }
-    return PackagedText.read(DemoCluster.class, "cluster.yaml");
   }
 
   /** Runs commands against the demo cluster as an operator's command line would. */

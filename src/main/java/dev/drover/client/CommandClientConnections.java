@@ -132,10 +132,11 @@ final class CommandClientConnections implements ConnectionListener {
     synchronized (this) {
       connections.remove(connection);
     }
-    fail(
-        connection,
-        new IOException(
-            connection.peer().name() + " closed the connection: " + disconnection.detail()));
+    String problem =
+        disconnection.reason() == Disconnection.DisconnectReason.CLOSED_LOCALLY
+            ? " did not respond"
+            : " closed the connection: " + disconnection.detail();
+    fail(connection, new IOException(connection.peer().name() + problem));
   }
 
   private void fail(Connection connection, IOException disconnection) {

@@ -37,6 +37,13 @@ public record SwitchoverProgress(Stage stage, String text, @Nullable Phase phase
     return stage != Stage.MOVING && stage != Stage.AWAITING_SCORES && phase != Phase.RETURNING;
   }
 
+  /** Returns the progress after a later answer of the leader. */
+  public SwitchoverProgress followedBy(SwitchoverProgress latest) {
+    // A leader that has not ended the return itself does not know why it began.
+    boolean lacksCause = latest.hasEnded() && phase == Phase.RETURNING && latest.phase == null;
+    return lacksCause ? new SwitchoverProgress(Stage.FAILED, text) : latest;
+  }
+
   /** Whether another progress differs at most in its text. */
   public boolean isAsFarAs(SwitchoverProgress other) {
     return stage == other.stage && phase == other.phase;

@@ -13,6 +13,8 @@ import dev.drover.client.CommandClient;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
 import dev.drover.format.PackagedText;
+import dev.drover.format.ShellCommand;
+import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.format.report.SubjectExplanationReport.ReportForm;
 import dev.drover.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.protocol.OperatorRequest.VerifyConfiguration;
@@ -32,6 +34,7 @@ import java.security.SecureRandom;
 import java.security.cert.CertificateParsingException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -41,6 +44,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Serves the console's page on the loopback address, and lists all requests that it can make. */
 public final class Console implements AutoCloseable {
@@ -67,8 +71,12 @@ public final class Console implements AutoCloseable {
           "history.js",
           "icon.svg",
           "inspector.js",
+          "notices.js",
           "operation.js",
+          "outcomes.js",
+          "overview.css",
           "overview.js",
+          "services.js",
           "what-if.js");
   private static final Map<String, String> CONTENT_TYPES =
       Map.of(
@@ -83,13 +91,14 @@ public final class Console implements AutoCloseable {
           TimeUnit.MINUTES,
           new SynchronousQueue<>(),
           DaemonThreads.named("console"));
+  private final InstantSource monotonicClock = () -> Instant.EPOCH.plusNanos(System.nanoTime());
   private final String operator;
+  private final String siteOption;
   private final OperatorRole role;
   private final ClusterConnection connection;
   private final StatusWatcher watcher;
   private final LiveSimulation simulation;
   private final ConsoleSwitchovers switchovers;
-  private final OperationCommands commands;
   private final OperationPreviews previews;
   private final DecisionHistory history;
   private final HttpServer server;
@@ -111,17 +120,16 @@ public final class Console implements AutoCloseable {
       throws IOException, InputException {
     CommandClient client = site.createClient();
     operator = client.site().node();
+    siteOption = siteArguments.stream().map(ShellCommand::quote).collect(Collectors.joining(" "));
     role = readRole(client.site());
     connection = new ClusterConnection(client);
     watcher =
         new StatusWatcher(
-            connection,
-            () -> Instant.EPOCH.plusNanos(System.nanoTime()),
-            task -> DaemonThreads.start("console-status", task));
+            connection, monotonicClock, task -> DaemonThreads.start("console-status", task));
     simulation = new LiveSimulation(site, err);
     switchovers = new ConsoleSwitchovers(client, connection);
-    commands = new OperationCommands(client, siteArguments, connection, simulation, switchovers);
-    previews = new OperationPreviews(commands);
+    previews =
+        new OperationPreviews(new OperationCommands(client, connection, simulation, switchovers));
     history = new DecisionHistory(client.site(), watcher);
     Router router = new Router(routes(), token, role);
     try {
@@ -174,7 +182,8 @@ public final class Console implements AutoCloseable {
                 new Route("GET", "api/history/why", READ, 1, history::explain),
                 new Route("GET", "api/verify", OPERATE, 1, this::verify),
                 new Route("GET", "api/explore", OPERATE, 1, this::explore),
-                new Route("GET", "api/switchover", OPERATE, 1, switchovers::showProgress),
+                new Route("GET", "api/switchovers", OPERATE, 1, switchovers::showAll),
+                new Route("POST", "api/dismiss", OPERATE, 1, switchovers::dismiss),
                 new Route("POST", "api/preview", OPERATE, 1, this::preview),
                 new Route("POST", "api/confirm", OPERATE, 1, this::confirm)));
     OWN_FILES.forEach(name -> routes.add(file(name, Console.class, name)));
@@ -192,19 +201,38 @@ public final class Console implements AutoCloseable {
         unused -> new Response(200, type, PackagedText.read(owner, name)));
   }
 
-  /** Leaves the status out if the page has this version of it. */
-  private Response showStatus(Parameters parameters) {
+  /**
+   * Leaves the status out if the page has this version of it. Its age is that at the time of the
+   * request, because the page cannot know how long the response has taken.
+   */
+  private Response showStatus(Parameters parameters) throws IOException {
+    Instant requested = monotonicClock.instant();
     StatusWatcher.Status status = watcher.current();
     boolean isKnown = Long.toString(status.version()).equals(parameters.find("version"));
+    String text = isKnown ? null : status.json();
+    StatusDocument document = text == null ? null : StatusDocument.read(text);
     return Route.object(json -> {
       json.writeText("operator", operator);
+      json.writeText("siteOption", siteOption);
       json.writeText("role", role.toString());
       json.writeBoolean("canOperate", role.includes(OPERATE));
       json.writeNumber("version", status.version());
-      json.writeNumber("ageMs", watcher.ageOf(status).toMillis());
+      json.writeNumber("ageMs", Duration.between(status.confirmedAt(), requested).toMillis());
       json.writeText("error", status.error());
-      json.writeText("status", isKnown ? null : status.json());
+      json.writeBoolean("hasSwitchovers", switchovers.hasAny());
+      json.writeText("status", text);
+      if (document != null) {
+        writeOverview(document, json);
+      }
     });
+  }
+
+  private static void writeOverview(StatusDocument document, JsonObjectWriter json)
+      throws IOException {
+    json.startObject("overview");
+    json.writeList("services", ServiceRow.allOf(document), row -> row.write(json));
+    json.writeList("notices", Notice.allOf(document), notice -> notice.write(json));
+    json.endObject();
   }
 
   private Response explain(Parameters parameters) throws IOException {
@@ -229,11 +257,12 @@ public final class Console implements AutoCloseable {
     return toJson(previews.confirm(parameters.require("preview")));
   }
 
-  private Response toJson(Outcome outcome) {
+  private static Response toJson(Outcome outcome) {
     return Route.object(json -> {
       if (outcome instanceof Preview preview) {
         json.writeText("id", preview.id());
-        json.writeText("command", commands.describe(preview.operation()));
+        json.writeText("command", preview.operation().command());
+        json.writeTextList("outages", preview.effect().outages());
         json.writeText("effect", preview.effect().text());
         json.writeTextList("notes", preview.effect().notes());
       } else if (outcome instanceof Applied applied) {

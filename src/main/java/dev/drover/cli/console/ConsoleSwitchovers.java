@@ -2,11 +2,11 @@ package dev.drover.cli.console;
 
 import dev.drover.change.ClusterStore;
 import dev.drover.change.Switchover;
-import dev.drover.cli.console.OperationPreviews.Effect;
 import dev.drover.cli.console.Route.Parameters;
 import dev.drover.cli.console.Route.RejectedRequestException;
 import dev.drover.client.CommandClient;
-import dev.drover.protocol.MessageCodec;
+import dev.drover.format.report.JsonObjectWriter;
+import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.protocol.OperatorRequest.ShowSwitchover;
 import dev.drover.protocol.SwitchoverId;
@@ -14,66 +14,111 @@ import dev.drover.protocol.SwitchoverProgress;
 import dev.drover.protocol.SwitchoverReport;
 import dev.drover.transport.http.HttpServer.Response;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeoutException;
 
-/** Previews and begins switchovers, and tells the page how far they have come. Thread-safe. */
+/**
+ * Previews and begins switchovers. Every page of this console shows their progress, and then their
+ * outcome until it is dismissed. Thread-safe.
+ */
 final class ConsoleSwitchovers {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
-  private static final String NOTE =
-      "The cluster then watches the service. If it fails, it returns, unless that is unsafe. No constraint remains.";
+  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
+
+  /**
+   * A switchover whose outcome was not dismissed yet.
+   *
+   * @param isHidden whether its progress was dismissed
+   */
+  private record Followed(SwitchoverId id, SwitchoverProgress progress, boolean isHidden) {
+    Followed with(SwitchoverProgress latest) {
+      return new Followed(id, progress.followedBy(latest), isHidden && !latest.hasEnded());
+    }
+  }
 
   private final CommandClient client;
   private final ClusterConnection connection;
 
   /** The latest switchover that this console has begun for each resource. */
-  private final Map<String, SwitchoverReport> begun = new ConcurrentHashMap<>();
+  private final Map<String, Followed> followed = new ConcurrentSkipListMap<>();
 
   ConsoleSwitchovers(CommandClient client, ClusterConnection connection) {
     this.client = client;
     this.connection = connection;
   }
 
-  Effect simulate(Operation operation, String configurationIndex) throws IOException {
-    SwitchoverReport report = send(operation, true);
-    if (report.effect().isEmpty()) {
-      return new Effect(configurationIndex, report.progress().text(), List.of());
-    }
-    List<String> notes = new ArrayList<>(report.outages());
-    notes.add(NOTE);
-    return new Effect(configurationIndex, report.effect(), notes);
+  SwitchoverReport simulate(Operation operation) throws IOException {
+    return send(operation, true);
   }
 
-  /** Begins a switchover, and returns what it does. */
-  String begin(Operation operation) throws IOException {
+  void begin(Operation operation) throws IOException {
     SwitchoverReport report = send(operation, false);
-    begun.put(operation.subject(), report);
-    return report.progress().text();
+    followed.put(operation.subject(), new Followed(report.id(), report.progress(), false));
   }
 
-  Response showProgress(Parameters parameters) throws IOException {
-    String subject = parameters.require("subject");
-    SwitchoverReport report = begun.get(subject);
-    if (report == null) {
-      throw new RejectedRequestException(
-          404, "this console has begun no switchover of `%s`".formatted(subject));
-    }
-    SwitchoverProgress progress =
-        report.progress().hasEnded() ? report.progress() : ask(report.id());
-    return Route.object(json -> {
-      json.writeText("stage", progress.stage().name());
-      json.writeText("text", progress.text());
-      json.writeBoolean("hasEnded", progress.hasEnded());
+  boolean hasAny() {
+    return !followed.isEmpty();
+  }
+
+  Response showAll(Parameters unused) {
+    followed.forEach((subject, known) -> {
+      if (!known.progress.hasEnded()) {
+        ask(known.id).ifPresent(latest -> followed.replace(subject, known, known.with(latest)));
+      }
     });
+    return listShown();
   }
 
-  private SwitchoverProgress ask(SwitchoverId id) throws IOException {
-    String text = connection.query(new ShowSwitchover(id));
-    return MessageCodec.fromJson(text.getBytes(StandardCharsets.UTF_8), SwitchoverProgress.class);
+  /** Forgets an outcome, or hides the progress until there is an outcome. */
+  Response dismiss(Parameters parameters) throws RejectedRequestException {
+    boolean hasSeenEnd = "true".equals(parameters.find("hasEnded"));
+    followed.computeIfPresent(
+        parameters.require("subject"),
+        (subject, known) -> {
+          if (!known.progress.hasEnded()) {
+            return new Followed(known.id, known.progress, true);
+          }
+          return hasSeenEnd ? null : known;
+        });
+    return listShown();
+  }
+
+  private Response listShown() {
+    List<Map.Entry<String, Followed>> shown =
+        followed.entrySet().stream().filter(each -> !each.getValue().isHidden).toList();
+    return Route.object(json ->
+        json.writeList("switchovers", shown, each -> write(each.getKey(), each.getValue(), json)));
+  }
+
+  private static void write(String subject, Followed switchover, JsonObjectWriter json)
+      throws IOException {
+    json.writeText("subject", subject);
+    labelOf(switchover.progress).write("label", json);
+    json.writeText("title", "Switchover of %s to %s".formatted(subject, switchover.id.node()));
+    json.writeText("text", switchover.progress.text());
+    json.writeBoolean("hasEnded", switchover.progress.hasEnded());
+  }
+
+  private static Badge labelOf(SwitchoverProgress progress) {
+    return switch (progress.stage()) {
+      case MOVING, AWAITING_SCORES -> new Badge(Tone.WARNING, "In progress");
+      case COMPLETED -> new Badge(Tone.OK, "Done");
+      case FAILED -> new Badge(Tone.ERROR, "Failed");
+      case TIMED_OUT -> new Badge(Tone.ERROR, "Timed out");
+    };
+  }
+
+  private Optional<SwitchoverProgress> ask(SwitchoverId id) {
+    try {
+      return JsonResponse.read(
+          connection.send(new ShowSwitchover(id), QUERY_TIMEOUT), SwitchoverProgress.class);
+    } catch (IOException | TimeoutException noLeader) {
+      return Optional.empty();
+    }
   }
 
   private SwitchoverReport send(Operation operation, boolean isSimulation) throws IOException {

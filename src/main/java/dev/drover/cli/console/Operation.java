@@ -11,13 +11,14 @@ import dev.drover.change.edit.ResourceModeChanges;
 import dev.drover.cli.console.Route.Parameters;
 import dev.drover.cli.console.Route.RejectedRequestException;
 import dev.drover.format.InputException;
+import dev.drover.format.ShellCommand;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.protocol.LocationRequest;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -105,13 +106,10 @@ record Operation(Kind kind, String subject, @Nullable String target) {
     };
   }
 
-  /** Returns the arguments of {@code drover}. */
-  List<String> arguments() {
-    List<String> arguments = new ArrayList<>(List.of(kind.words.split(" ")));
-    arguments.add(subject);
-    if (target != null) {
-      arguments.add(target);
-    }
-    return arguments;
+  /** Returns the command for a shell. */
+  String command() {
+    return Stream.concat(Stream.of(subject), Stream.ofNullable(target))
+        .map(ShellCommand::quote)
+        .collect(Collectors.joining(" ", "drover " + kind.words + " ", ""));
   }
 }

@@ -1,7 +1,9 @@
 package dev.drover.cli.console;
 
+import dev.drover.change.FailedCommandException;
 import dev.drover.cli.console.Route.RejectedRequestException;
 import dev.drover.format.InputException;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +18,7 @@ final class OperationPreviews {
   interface Cluster {
     Effect simulate(Operation operation) throws IOException, InputException;
 
-    /** Returns the output of the command. */
+    /** Returns what was done, for people. */
     String run(Operation operation) throws IOException, InputException;
   }
 
@@ -24,9 +26,10 @@ final class OperationPreviews {
    * What an operation would do.
    *
    * @param configurationIndex identifies the configuration that was simulated
+   * @param outages sentences about the services that would be down afterwards
    * @param text as {@code --simulate} prints it
    */
-  record Effect(String configurationIndex, String text, List<String> notes) {}
+  record Effect(String configurationIndex, List<String> outages, String text, List<String> notes) {}
 
   /** The result of a confirmation. */
   sealed interface Outcome {}
@@ -55,10 +58,39 @@ final class OperationPreviews {
   /** Runs the operation of a preview, or returns a new preview if the cluster has changed. */
   Outcome confirm(String id) throws IOException, InputException {
     Preview preview = take(id);
-    Effect effect = cluster.simulate(preview.operation());
+    Effect effect = simulateAgain(preview.operation());
     return effect.equals(preview.effect())
-        ? new Applied(cluster.run(preview.operation()))
+        ? run(preview.operation())
         : keep(preview.operation(), effect);
+  }
+
+  private Effect simulateAgain(Operation operation) throws IOException, InputException {
+    try {
+      return cluster.simulate(operation);
+    } catch (IOException failed) {
+      throw isRejection(failed)
+          ? failed
+          : new IOException("nothing was changed: " + failed.getMessage(), failed);
+    }
+  }
+
+  private Applied run(Operation operation) throws IOException, InputException {
+    try {
+      return new Applied(cluster.run(operation));
+    } catch (IOException failed) {
+      throw isRejection(failed)
+          ? failed
+          : new IOException(
+              "the change may have been made, but the cluster has not confirmed it: %s%nhint: once the page says \"Live\", look for the change under Events; if it is not there, try again"
+                  .formatted(failed.getMessage()),
+              failed);
+    }
+  }
+
+  /** Returns whether the leader has refused a request, so that its outcome is certain. */
+  private static boolean isRejection(IOException failure) {
+    return failure instanceof FailedCommandException failed
+        && failed.exitCode() != CommandResponse.UNAVAILABLE;
   }
 
   private synchronized Preview keep(Operation operation, Effect effect) {

@@ -55,7 +55,7 @@ final class StatusWatcher {
    *
    * @param json the output of {@code drover status}; null before the first one
    * @param version increases with each status
-   * @param confirmedAt when it was last known to be current
+   * @param confirmedAt when the request was sent that last showed it to be current
    * @param error why the last update failed; null if it succeeded
    */
   record Status(@Nullable String json, long version, Instant confirmedAt, @Nullable String error) {}
@@ -88,10 +88,6 @@ final class StatusWatcher {
         .join();
   }
 
-  Duration ageOf(Status known) {
-    return Duration.between(known.confirmedAt(), clock.instant());
-  }
-
   private synchronized CompletableFuture<Status> startUpdateIfDue() {
     if (update.isDone() && !clock.instant().isBefore(nextUpdate)) {
       nextUpdate = clock.instant().plus(MIN_INTERVAL);
@@ -102,13 +98,15 @@ final class StatusWatcher {
 
   private Status update() {
     Status former = status;
+    // A slow answer may describe any moment since the request.
+    Instant requested = clock.instant();
     try {
       boolean isCurrent =
-          former.error() == null && clock.instant().isBefore(endOfPause) && hasNoNewEvents();
+          former.error() == null && requested.isBefore(endOfPause) && hasNoNewEvents();
       status =
           isCurrent
-              ? new Status(former.json(), former.version(), clock.instant(), null)
-              : new Status(readStatus(), former.version() + 1, clock.instant(), null);
+              ? new Status(former.json(), former.version(), requested, null)
+              : new Status(readStatus(), former.version() + 1, requested, null);
     } catch (IOException failed) {
       status =
           new Status(

@@ -13,7 +13,7 @@ public interface CommandRunner {
   /**
    * Runs a command.
    *
-   * @param arguments the command without {@code drover}, such as {@code node standby pcmk1}
+   * @param arguments the command without {@code drover}, such as {@code node standby node1}
    * @param out receives output and errors
    * @return the exit code; 0 for success
    */

@@ -6,6 +6,7 @@ import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
+import dev.drover.format.PackagedText;
 import dev.drover.format.PrivateFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -14,7 +15,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -26,8 +27,11 @@ import java.util.stream.Stream;
 /** Runs a live demo cluster on this machine, and removes it at the end. */
 public final class DemoCluster implements AutoCloseable {
 
+  /** The name in the cluster file. */
+  public static final String NAME = "validators";
+
   /** The nodes that run resources. */
-  public static final List<String> MEMBERS = List.of("pcmk1", "pcmk2");
+  public static final List<String> MEMBERS = List.of("node1", "node2");
 
   /** The node that only votes. */
   public static final String WITNESS = "witness";
@@ -43,13 +47,13 @@ public final class DemoCluster implements AutoCloseable {
 
   private static final Pattern ALL_NODES_JOINED =
       Pattern.compile(
-          "(?s)pcmk1: (leader|follower).*pcmk2: (leader|follower).*witness: (leader|witness)");
+          "(?s)node1: (leader|follower).*node2: (leader|follower).*witness: (leader|witness)");
 
   private static final Pattern CONFIGURATION_APPLIED =
       Pattern.compile("applied, |nothing to change");
 
   private static final Pattern SERVICES_STARTED =
-      Pattern.compile("(?s)peerservice[^\\n]*Started.*ctzservice[^\\n]*Started");
+      Pattern.compile("(?s)\\* validator\\s[^\\n]*Started.*\\* follower\\s[^\\n]*Started");
 
   private final DemoFolder folder;
   private final boolean keepFolder;
@@ -89,13 +93,12 @@ public final class DemoCluster implements AutoCloseable {
   /**
    * Starts the cluster, and waits until its services run.
    *
-   * @param clusterFile the text of the validator pair's cluster file
    * @throws IOException if the cluster does not start; the message contains the last output of its
    *     nodes
    */
-  public void startCluster(String clusterFile) throws IOException, InputException {
+  public void startCluster() throws IOException, InputException {
     folder.writePrograms();
-    PrivateFiles.write(folder.clusterFile(), DemoFolder.adaptClusterFile(clusterFile));
+    PrivateFiles.write(folder.clusterFile(), PackagedText.read(DemoCluster.class, "cluster.yaml"));
     terminal.print("Starting " + String.join(", ", ALL_NODES) + " on 127.0.0.1 …");
     machines.stopAllOnExit(keepFolder);
     for (String node : ALL_NODES) {
@@ -109,7 +112,7 @@ public final class DemoCluster implements AutoCloseable {
     eventPrinter.start();
     String status = waitForOutput(List.of("status"), SERVICES_STARTED);
     terminal.print(status);
-    terminal.print(DemoPrompt.welcome(folder));
+    terminal.print(DemoPrompt.welcome(folder, commandRunner.startConsole()));
   }
 
   private String waitForOutput(List<String> command, Pattern expected) throws IOException {
@@ -163,7 +166,7 @@ public final class DemoCluster implements AutoCloseable {
     prompt.addCommand(
         "console",
         unused ->
-            terminal.print("Open this address in a browser: " + commandRunner.startConsole()));
+            terminal.print(DemoPrompt.describeConsole(commandRunner.startConsole())));
     prompt.addCommand("help", unused -> terminal.print(DemoPrompt.help()));
     prompt.run();
   }
@@ -217,7 +220,7 @@ public final class DemoCluster implements AutoCloseable {
   private static final class EventPrinter implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(1000);
     private static final DateTimeFormatter TIME_FORMAT =
-        DateTimeFormatter.ofPattern("HH:mm:ss.S").withZone(ZoneId.systemDefault());
+        DateTimeFormatter.ofPattern("HH:mm:ss.S'Z'").withZone(ZoneOffset.UTC);
 
     private final CommandRunner commandRunner;
     private final DemoTerminal terminal;

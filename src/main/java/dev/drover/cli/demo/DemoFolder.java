@@ -17,9 +17,6 @@ import java.util.List;
  * operator, {@code bin} for programs, and the cluster file.
  */
 public final class DemoFolder {
-  private static final String FENCING_OPTIONS =
-      "fencing-action: \"off\" # a fenced node stays off until the prompt gets `start`";
-
   private static final int MAX_CONCURRENT_OPERATIONS = 8;
 
   /** An absolute path without symbolic links. */
@@ -115,27 +112,5 @@ public final class DemoFolder {
   private static void copyResource(String resource, Path to) throws IOException {
     Files.writeString(to, PackagedText.read(DemoFolder.class, resource));
     Files.setPosixFilePermissions(to, PosixFilePermissions.fromString("rwxr-xr-x"));
-  }
-
-  /**
-   * Returns the adapted text of the cluster file. Names and constraints stay unchanged.
-   *
-   * @param clusterFile the text of the validator pair's cluster file
-   */
-  static String adaptClusterFile(String clusterFile) {
-    return clusterFile
-        .replaceAll("(?m)^  x-suppress-.*\\R(    .*\\R)*", "")
-        .replaceAll("#.*\\R *priority-fencing-delay: \\S+", FENCING_OPTIONS)
-        .replaceAll("agent: (ocf|systemd|lsb):\\S+", "agent: ocf:demo:dummy")
-        .replaceAll("agent: stonith:\\S+", "agent: stonith:fence_demo")
-        .replaceAll("(pcmk_host_list: \\w+), ip: [^}]*", "$1")
-        .replaceAll("(?m)^ *parameters: \\{ip: .*\\R", "")
-        // The dummy services are no units, and follow no chain.
-        .replaceAll("(?m)^ {8}checks:\\R( {10}.*\\R)+", "")
-        .replaceAll(
-            "(?m)^( {8}options:)\\R( {10}.*\\R)+",
-            "$1 {x-suppress-signer-without-handover: The dummy service signs nothing.}\n")
-        .replaceAll("monitor: \\w+", "monitor: 2s")
-        .replaceAll("(?m)^# yaml-language-server: .*\\R#\\R", "");
   }
 }

@@ -121,24 +121,31 @@ final class DemoPrompt {
   }
 
   /** Describes the cluster, and what to try first. */
-  static String welcome(DemoFolder folder) {
+  static String welcome(DemoFolder folder, String consoleAddress) {
     return """
 
-    Two nodes run one validator: the group Peer on one node, the group Ctz on the other, never both on the same one.
-    Each node is a separate daemon, and its services are dummy processes. The node `witness` only votes.
+    `validator` runs on one node and `follower` on the other, never both on the same one. The node `witness` only votes.
+    Each node is a separate daemon, and its services are dummy processes.
     Files and logs are in %1$s. To send commands from another terminal:
       drover status --site %2$s
 
+    %3$s
+
     Try these commands in this order, and read the events with their reasons:
-      stop-service peerservice  kills a service: its monitor detects it, and the service restarts on the same node
-      kill pcmk1                kills all processes of a node: the cluster waits 5 s, as the daemon may restart, then
-                                fences the node, and starts Peer on the other one
-      start pcmk1               starts the node again: Peer stays where it is, and Ctz starts on pcmk1
-      freeze pcmk2              suspends all processes of a node: they could continue at any time,
-                                so the node is fenced before Peer starts elsewhere
-    `console` shows the cluster in a browser, `help` lists all commands, `quit` stops and removes the cluster.
+      stop-service validator  kills a service: its monitor detects it, and the service restarts on the same node
+      kill node1              kills all processes of a node: the cluster waits 5 s, as the daemon may restart, then
+                              fences the node, and starts validator on the other one
+      why follower            explains why follower has stopped
+      start node1             starts the node again: validator stays where it is, and follower starts on node1
+      freeze node2            suspends all processes of a node: they could continue at any time,
+                              so the node is fenced before validator starts elsewhere
+    `help` lists all commands, `quit` stops and removes the cluster.
     """
-        .formatted(folder.root(), folder.siteFile("operator"));
+        .formatted(folder.root(), folder.siteFile("operator"), describeConsole(consoleAddress));
+  }
+
+  static String describeConsole(String address) {
+    return "To watch the cluster, open the web console in a browser: " + address;
   }
 
   /** Lists all commands. */
@@ -147,7 +154,7 @@ final class DemoPrompt {
     status                 show the state of the cluster
     events                 list all events with their reasons; new events are printed as they happen
     why NAME               explain where a resource runs, or the state of a node
-    console                print the address of a web page that shows the cluster
+    console                print the address of the web console again
     kill NODE              power a node off: SIGKILL for all its processes
     freeze NODE            freeze a node: SIGSTOP for all its processes, until fencing or `kill` kills them
     start NODE             power a node on
@@ -156,7 +163,7 @@ final class DemoPrompt {
     break-fencing          make the fencing device fail: resources of a lost node then start nowhere
     fix-fencing            make the fencing device work again
     config, constraint, node, property, resource, stonith, fence, policy …
-                           run a `drover` command, such as `resource move Peer pcmk2`
+                           run a `drover` command, such as `resource move validator node2`
     quit                   stop and remove the cluster
     """;
   }

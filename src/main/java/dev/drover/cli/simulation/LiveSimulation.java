@@ -1,11 +1,13 @@
 package dev.drover.cli.simulation;
 
 import dev.drover.cli.common.SiteOption;
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.ClusterActionEffects;
 import dev.drover.controller.transition.ResourceCleanup;
 import dev.drover.format.InputException;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
@@ -17,11 +19,29 @@ import dev.drover.state.StatusDraft;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /** Simulates on this machine, from the present state and rules of a running cluster. */
 public final class LiveSimulation {
+
+  /** Words the reasons of another planner's decisions with the time since a start. */
+  private record ElapsedTimePlanner(TransitionPlanner planner, Instant start)
+      implements TransitionPlanner {
+    @Override
+    public ExecutableDecision plan(ClusterState state, Instant now) {
+      ExecutableDecision planned = planner.plan(state, now);
+      Decision decision = planned.decision();
+      return planned.withDecision(
+          decision.withExplanation(decision.explanation().inPlainWords(start, List.of())));
+    }
+
+    @Override
+    public Instant keepsPlanUntil(ClusterState state, Instant now) {
+      return planner.keepsPlanUntil(state, now);
+    }
+  }
 
   private final SiteOption site;
 
@@ -34,7 +54,8 @@ public final class LiveSimulation {
   }
 
   /**
-   * Tries faults as {@code drover explore} does, but writes no scenarios.
+   * Tries faults as {@code drover explore} does, but writes no scenarios. The times in its reasons count
+   * from the start of the simulation, so that nobody takes them for those of real events.
    *
    * @param isSelected selects faults by any of their titles
    */
@@ -42,7 +63,7 @@ public final class LiveSimulation {
       throws IOException, InputException {
     ExploredCluster cluster = ExploredCluster.readLive(site, err);
     return Explorer.explore(
-        cluster.planner(),
+        new ElapsedTimePlanner(cluster.planner(), cluster.start().scenario().startTime()),
         cluster.start(),
         limits,
         (faults, done, total, findings) -> {},

@@ -27,13 +27,18 @@ public final class ClusterStatusJson {
 
   /** Writes the complete status. */
   public static String of(ClusterStatusData data) {
-    return of(data, null);
+    return of(data, List.of(), null);
   }
 
-  /** Writes the complete status, and the readiness unless it is null. */
-  public static String of(ClusterStatusData data, @Nullable ClusterReadiness readiness) {
+  /** Writes the complete status, the changes of services, and the readiness unless it is null. */
+  public static String of(
+      ClusterStatusData data, List<ServiceChange> changes, @Nullable ClusterReadiness readiness) {
     return JsonObjectWriter.toJson(json -> {
-      new ClusterStatusJson(json).write(data);
+      ClusterStatusJson writer = new ClusterStatusJson(json);
+      writer.write(data);
+      if (!changes.isEmpty()) {
+        json.writeList("serviceChanges", changes, writer::write);
+      }
       ReadinessJson.writeMember(json, readiness);
     });
   }
@@ -91,6 +96,11 @@ public final class ClusterStatusJson {
     json.writeText("subject", problem.subject());
     json.writeText("sentence", problem.sentence());
     json.writeText("command", ShellCommand.forPrograms(ShellCommand.of(problem.remedy())));
+  }
+
+  private void write(ServiceChange change) throws IOException {
+    json.writeText("service", change.service());
+    writeTime("at", change.at());
   }
 
   private void write(FailedOperation failed) throws IOException {

@@ -1,21 +1,63 @@
-// What the views share. `element`, `list`, `duration` and `explain` come from explanation.js.
+// What the views share.
 
-/** What the page knows. `revision` increases when nodes, resources or the configuration change. */
-export const cluster = {status: undefined, revision: 0, isStale: false, canOperate: false};
+/**
+ * @typedef {Node | string | false | undefined | Content[]} Content what an element can show; it omits what is false
+ * @typedef {{tone: string, text: string}} Badge
+ * @typedef {{id: string, name: string, flags?: string[], activeOn?: Record<string, string>, members?: Resource[]}} Resource
+ * @typedef {(kind: string, name: string, opener: HTMLElement) => void} Inspect opens the panel about a resource or node
+ */
 
-export const byId = (id) => document.getElementById(id);
+/**
+ * The functions of explanation.js, which is no module.
+ * @type {{
+ *   element: (name: string, properties: Record<string, string>, ...children: Content[]) => HTMLElement,
+ *   list: (items: Content[]) => HTMLElement,
+ *   explain: (explanation: object, nodeName?: string) => Content[],
+ * }}
+ */
+export const {element, list, explain} = /** @type {any} */ (globalThis);
+
+/** What the page knows. */
+export const cluster = {
+  /** @type {any} The JSON of `drover status`; undefined until the first one has arrived. */
+  status: undefined,
+  /** @type {any} The rows and notices that the console has made of the status. */
+  overview: undefined,
+  /** Increases when nodes, resources or the configuration change. */
+  revision: 0,
+  isStale: false,
+  canOperate: false,
+  /** What commands need to find the cluster; may be empty. */
+  siteOption: '',
+  /** How many milliseconds the cluster's clock is ahead of the browser's. */
+  clockLead: 0,
+};
+
+/** @param {string} id */
+export const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+
+/** @param {number} milliseconds */
 export const sleep = (milliseconds) => new Promise((resolve) => { setTimeout(resolve, milliseconds); });
+
+/** @type {(number: number, noun: string) => string} */
 export const count = (number, noun) => `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
 
 const BUSY = 429;
 const MAX_ATTEMPTS = 240;
+const NO_ANSWER = 'the console does not answer\nhint: check that `drover console` is still running';
+const NO_CONFIRMATION = 'the change may have been made, but the console does not answer\nhint: look for the change in `drover events`';
 
-/** Sends a request to the console, and waits while that is busy. An error has a text for people. */
+/**
+ * Sends a request to the console, and waits while that is busy. An error has a text for people.
+ * @param {string} path
+ * @param {Record<string, any>} parameters
+ * @param {RequestInit} options
+ */
 export async function request(path, parameters = {}, options = {}) {
   for (let attempt = 1; ; attempt++) {
     // Some browsers hide the origin too if they send no referrer. This one has no path, and so no token.
     const response = await fetch(`api/${path}?${new URLSearchParams(parameters)}`, {referrerPolicy: 'origin', ...options})
-      .catch(() => { throw new Error('the console does not answer\nhint: check that `drover console` is still running'); });
+      .catch(() => { throw new Error(path === 'confirm' ? NO_CONFIRMATION : NO_ANSWER); });
     if (response.ok) {
       return response.json();
     }
@@ -26,8 +68,12 @@ export async function request(path, parameters = {}, options = {}) {
   }
 }
 
-/** Returns a function like `request` that cancels its former request, whose result never arrives. */
+/**
+ * Returns a function like `request` that cancels its former request, whose result never arrives.
+ * @returns {typeof request}
+ */
 export function latestOnly() {
+  /** @type {AbortController | undefined} */
   let former;
   return async (path, parameters, options) => {
     former?.abort();
@@ -39,33 +85,64 @@ export function latestOnly() {
   };
 }
 
-/** Replaces the content of an element. The focus stays on the element with the same key. */
+/** @type {(content: Content) => (Node | string)[]} */
+const flatten = (content) => (Array.isArray(content) ? content.flatMap(flatten) : content ? [content] : []);
+
+/**
+ * Replaces the content of an element. The focus stays on the element with the same key.
+ * @type {(target: HTMLElement, ...children: Content[]) => void}
+ */
 export function fill(target, ...children) {
-  const key = target.contains(document.activeElement) ? document.activeElement.dataset.key : undefined;
-  target.replaceChildren(...children.flat(2).filter((child) => child));
-  if (key !== undefined) {
-    target.querySelector(`[data-key="${CSS.escape(key)}"]`)?.focus({preventScroll: true});
+  const key = target.contains(document.activeElement) && document.activeElement?.getAttribute('data-key');
+  target.replaceChildren(...flatten(children));
+  const focused = key && target.querySelector(`[data-key="${CSS.escape(key)}"]`);
+  if (focused instanceof HTMLElement) {
+    focused.focus({preventScroll: true});
   }
 }
 
-/** Like `element`, but with a class, and with children that may be lists or false. */
+/**
+ * Like `element`, but with a class, and with children that may be lists or false.
+ * @type {(name: string, className: string, ...children: Content[]) => HTMLElement}
+ */
 export function box(name, className, ...children) {
-  return element(name, {class: className}, ...children.flat(2).filter((child) => child));
+  return element(name, {class: className}, ...flatten(children));
 }
 
+/** @type {(className: string, key: string, onClick: (clicked: HTMLElement) => void, ...children: Content[]) => HTMLElement} */
 export function button(className, key, onClick, ...children) {
   const created = element('button', {type: 'button', class: className, 'data-key': key}, ...children);
   created.addEventListener('click', () => onClick(created));
   return created;
 }
 
-/** Shows what a text has in backticks as code. */
+/**
+ * Shows what a text has in backticks as code.
+ * @param {string} text
+ */
 export function prose(text) {
   return text.split(/`([^`]+)`/).map((part, index) => (index % 2 ? element('code', {}, part) : part));
 }
 
-/** Shows the JSON of `drover why`. */
-export function showWhy(explanation, nodeName) {
+/** One command of a line for a shell. Quoted text may contain `&&`. */
+const SINGLE_COMMAND = /(?:'[^']*'|\\.|(?! && )[^'\\])+(?: && )?/g;
+
+/**
+ * Lets each `drover` in a line find this cluster. One that runs on a node through `ssh` finds it anyway.
+ * @param {string} line
+ */
+export function withSite(line) {
+  return line.replace(SINGLE_COMMAND, (single) => (cluster.siteOption && single.startsWith('drover ')
+    ? single.replace(/( && )?$/, (separator) => ` ${cluster.siteOption}${separator}`)
+    : single));
+}
+
+/**
+ * Shows the JSON of `drover why`.
+ * @type {(answer: object, nodeName?: string) => HTMLElement}
+ */
+export function showWhy(answer, nodeName) {
+  const explanation = JSON.parse(JSON.stringify(answer), (key, value) => (key === 'command' ? withSite(value) : value));
   const parts = [explanation.detail ?? [], explanation.parts ?? []].flat();
   const shown = box('div', '', explain({...explanation, detail: undefined, parts: []}, nodeName));
   if (parts.length > 0) {
@@ -77,25 +154,32 @@ export function showWhy(explanation, nodeName) {
   return shown;
 }
 
+/** @type {(headers: string[], rows: Content[][]) => HTMLElement} */
 export function table(headers, rows) {
   return rows.length === 0 ? box('p', 'muted', 'None') : box('table', 'listing',
     box('thead', '', box('tr', '', headers.map((text) => element('th', {scope: 'col'}, text)))),
     box('tbody', '', rows.map((cells) => box('tr', '', cells.map((cell) => box('td', '', cell))))));
 }
 
+/** @type {(severity: string, ...content: Content[]) => HTMLElement} */
 export function notice(severity, ...content) {
   return box('div', `notice ${severity}`, ...content);
 }
 
+/** @param {Error} error */
 export function errorNotice(error) {
   return notice('error', error.message.split('\n').map((line) => box('p', '', prose(line))));
 }
 
+/** @param {string} text */
 export function waiting(text) {
   return box('p', 'waiting muted', text);
 }
 
-export function command(text) {
+/** @param {string} line */
+export function command(line) {
+  const text = withSite(line);
+  /** @param {HTMLElement} clicked */
   const copy = async (clicked) => {
     clicked.textContent = await navigator.clipboard.writeText(text).then(() => 'Copied', () => 'Not allowed');
     await sleep(2000);
@@ -104,22 +188,26 @@ export function command(text) {
   return box('div', 'command', element('code', {}, text), button('copy', `copy ${text}`, copy, 'Copy'));
 }
 
-/** Returns a time in the browser's time zone, with the date unless that is today. */
+/**
+ * Returns a time in UTC, as the cluster's sentences have it, with the date unless that is today.
+ * @param {string | number} time
+ */
 export function timeText(time) {
-  const date = new Date(time);
-  const clock = date.toLocaleTimeString('en-GB');
-  return date.toDateString() === new Date().toDateString()
-    ? clock
-    : `${date.toLocaleDateString('en-GB', {day: 'numeric', month: 'short'})} ${clock}`;
+  const [day, clock] = new Date(time).toISOString().slice(0, 19).split('T');
+  return new Date().toISOString().startsWith(day) ? `${clock}Z` : `${day} ${clock}Z`;
 }
 
 const PAGE = 100;
 const limits = new Map();
 
-/** Shows the first items of a list, and a button for more. The page remembers that by a key. */
+/**
+ * Shows the first items of a list, and a button for more. The page remembers that by a key.
+ * @type {<Item, Shown>(key: string, items: Item[], first: number, show: (item: Item) => Shown, redraw: () => void) => [Shown[], Content, Content]}
+ */
 export function firstOf(key, items, first, show, redraw) {
   const limit = limits.get(key) ?? first;
   const rest = items.length - limit;
+  /** @param {number} value */
   const setLimit = (value) => () => {
     limits.set(key, value);
     redraw();
@@ -132,24 +220,37 @@ export function firstOf(key, items, first, show, redraw) {
   ];
 }
 
-/** Returns the text of a search field if that is the name of a node or resource. */
+/** @param {string} id */
+const textIn = (id) => /** @type {HTMLInputElement} */ (byId(id)).value.trim();
+
+/**
+ * Returns the text of a search field if that is the name of a node or resource.
+ * @param {string} id
+ */
 export function nameIn(id) {
-  const text = byId(id).value.trim();
+  const text = textIn(id);
   const {nodes = [], resources = []} = cluster.status?.status ?? {};
   return [...nodes, ...resources.flatMap(withMembers)].some((each) => stableName(each) === text) ? text : undefined;
 }
 
-/** Returns a test for texts that contain that of a search field. A name must be a whole word: `app` is not `flappy`. */
+/**
+ * Returns a test for texts that contain that of a search field. A name must be a whole word: `app` is not `flappy`.
+ * @type {(id: string) => (text: string) => boolean}
+ */
 export function matcher(id) {
-  const wanted = byId(id).value.trim().toLowerCase();
+  const wanted = textIn(id).toLowerCase();
   const name = nameIn(id)?.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
   const word = name && new RegExp(`(?<!\\w[.-]?)${name}(?![.-]?\\w)`);
   return (text) => (word ? word.test(text) : text.toLowerCase().includes(wanted));
 }
 
-/** Returns the name without the number of an instance, unless the clone is unique. Such numbers change with each decision. */
+/**
+ * Returns the name without the number of an instance, unless the clone is unique. Such numbers change with each decision.
+ * @param {{name: string, flags?: string[]}} resource
+ */
 export const stableName = ({name, flags = []}) => (flags.includes('unique') ? name : name.replace(/:\d+$/, ''));
 
+/** @type {(resource: Resource) => Resource[]} */
 export function withMembers(resource) {
   return [resource, ...(resource.members ?? []).flatMap(withMembers)];
 }

@@ -5,7 +5,9 @@ import {updateEvents} from './events.js';
 import {updateHistory} from './history.js';
 import {closeInspector, updateInspector} from './inspector.js';
 import {updatePreview} from './operation.js';
+import {updateSwitchovers} from './outcomes.js';
 import {updateOverview} from './overview.js';
+import {updateAges} from './services.js';
 import {updateWhatIf} from './what-if.js';
 
 const POLL_INTERVAL = 350;
@@ -28,14 +30,16 @@ function update() {
   }
 }
 
+const linkTo = (name) => document.querySelector(`nav [href="#${name}"]`);
+
 function showView() {
-  view = views.has(location.hash.slice(1)) ? location.hash.slice(1) : 'overview';
+  const wanted = location.hash.slice(1);
+  view = views.has(wanted) && !linkTo(wanted).hidden ? wanted : 'overview';
   for (const name of views.keys()) {
     byId(`view-${name}`).hidden = name !== view;
-    document.querySelector(`nav [href="#${name}"]`).setAttribute('aria-current', name === view ? 'page' : 'false');
+    linkTo(name).setAttribute('aria-current', name === view ? 'page' : 'false');
   }
   closeInspector();
-  fill(byId('outcome'));
   window.scrollTo(0, 0);
   update();
 }
@@ -75,13 +79,15 @@ function showFreshness() {
   }
 }
 
-function accept(json) {
+function accept(json, overview) {
   const {updated, ...status} = JSON.parse(json);
+  cluster.clockLead = Date.parse(updated) - Date.now();
   const text = JSON.stringify(status);
   if (text !== statusText) {
     const placement = JSON.stringify([status.status, status.changed, status.changes, status.coordinator, status.failures]);
     cluster.revision += placement === placementText ? 0 : 1;
     cluster.status = status;
+    cluster.overview = overview;
     statusText = text;
     placementText = placement;
     setText('cluster', status.cluster);
@@ -89,14 +95,26 @@ function accept(json) {
   }
 }
 
+/** Offers the simulation of faults only to a role that may read what it needs. */
+function acceptRole({operator, role, canOperate}) {
+  setText('operator', `${operator} · ${role}`);
+  if (canOperate !== cluster.canOperate) {
+    cluster.canOperate = canOperate;
+    linkTo('what-if').hidden = !canOperate;
+    showView();
+  }
+}
+
 async function poll() {
+  const requestedAt = Date.now();
   const response = await request('status', {version}, {signal: AbortSignal.timeout(POLL_TIMEOUT)});
   ({version, error} = response);
-  confirmedAt = Date.now() - response.ageMs;
-  cluster.canOperate = response.canOperate;
-  setText('operator', `${response.operator} · ${response.role}`);
+  confirmedAt = requestedAt - response.ageMs;
+  cluster.siteOption = response.siteOption;
+  acceptRole(response);
+  updateSwitchovers(response.hasSwitchovers);
   if (response.status !== undefined) {
-    accept(response.status);
+    accept(response.status, response.overview);
   }
 }
 
@@ -115,6 +133,7 @@ window.addEventListener('keydown', (event) => {
 new ResizeObserver(() => document.body.style.setProperty('--top', `${byId('top').offsetHeight}px`)).observe(byId('top'));
 showView();
 setInterval(showFreshness, 500);
+setInterval(updateAges, 500);
 for (;;) {
   // A hidden page costs the cluster nothing.
   if (!document.hidden) {

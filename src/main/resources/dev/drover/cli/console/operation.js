@@ -1,9 +1,9 @@
 // The dialog that previews an operation, and confirms exactly that preview.
 
-import {box, button, byId, cluster, command, errorNotice, fill, latestOnly, notice, prose, request, sleep, waiting} from './common.js';
+import {box, button, byId, cluster, command, errorNotice, fill, latestOnly, notice, prose, request, waiting} from './common.js';
+import {clearOutcome, showOutcome} from './outcomes.js';
 
 const POST = {method: 'POST'};
-const SWITCHOVER_RESULTS = {COMPLETED: ['ok', 'Done'], FAILED: ['error', 'Failed'], TIMED_OUT: ['error', 'Timed out']};
 const requestPreview = latestOnly();
 const dialog = byId('dialog');
 let operation;
@@ -19,7 +19,7 @@ export function openOperation(chosen) {
   fill(byId('target'), [...cluster.status.status.nodes].sort((one, other) => rank(one) - rank(other)).map((node) => (
     element('option', {value: node.name}, node.name + ['', chosen.instances ? ' (promoted now)' : ' (runs there now)',
       ' (has no instance)', ` (${node.state.toLowerCase()})`][rank(node)]))));
-  fill(byId('outcome'));
+  clearOutcome();
   dialog.showModal();
   simulate();
 }
@@ -44,9 +44,10 @@ function mayPromote() {
 
 function show(result, revision, isReplacement) {
   preview = {...result, revision, isReplacement};
-  const {effect, notes} = result;
+  const {outages, effect, notes} = result;
   const lines = effect.split('\n').map((line) => line.trim()).filter((line) => line && line !== 'Transition Summary:');
   fill(byId('preview'),
+    outages.map((outage) => notice('error', box('p', 'outage', prose(outage)))),
     element('h3', {}, 'Simulated effect'),
     element('div', {class: 'effect', tabindex: 0}, ...lines.map((line) => box('p', '', prose(line.replace(/^\* /, '• '))))),
     notes.map((note) => box('p', 'muted', prose(note))),
@@ -69,28 +70,6 @@ export function updatePreview() {
       : preview.isReplacement && warn('Nothing was changed, because the cluster has changed since the preview. Check this new one.')));
 }
 
-function showOutcome(severity, label, output) {
-  fill(byId('outcome'), notice(severity, box('p', '', box('strong', 'severity', label), operation.title),
-    box('p', 'output muted', prose(output.trim())), button('', 'dismiss', () => fill(byId('outcome')), 'Dismiss')));
-}
-
-/** Updates the notice until the switchover ends, the notice is dismissed, or another operation is opened. */
-async function followSwitchover(followed) {
-  let shown;
-  while (!shown?.hasEnded) {
-    await sleep(1000);
-    // No leader answers during an election.
-    const progress = await request('switchover', {subject: followed.subject}).catch(() => shown);
-    if (operation !== followed || !byId('outcome').hasChildNodes()) {
-      return;
-    }
-    if (progress?.text !== shown?.text) {
-      showOutcome(...(SWITCHOVER_RESULTS[progress.stage] ?? ['warning', 'In progress']), progress.text);
-    }
-    shown = progress;
-  }
-}
-
 async function confirm() {
   const confirmed = preview;
   isConfirming = true;
@@ -102,9 +81,8 @@ async function confirm() {
       show(result, cluster.revision, true);
     } else {
       dialog.close();
-      showOutcome('ok', 'Sent', result.output);
-      if (operation.operation === 'SWITCHOVER') {
-        followSwitchover(operation);
+      if (operation.operation !== 'SWITCHOVER') {
+        showOutcome(operation.title, result.output);
       }
     }
   } catch (error) {

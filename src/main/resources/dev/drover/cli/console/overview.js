@@ -1,8 +1,10 @@
-// The overview: problems, then the nodes with their resources.
+// The overview: the services, their problems, facts about the cluster, and the nodes with their resources.
 
-import {box, button, byId, cluster, command, count, fill, firstOf, matcher, notice, prose, stableName, table, timeText, withMembers} from './common.js';
+import {box, button, byId, cluster, count, fill, firstOf, matcher, prose, stableName, timeText, withMembers} from './common.js';
 import {failuresOf, fencingsOf} from './details.js';
 import {inspect} from './inspector.js';
+import {showNotices} from './notices.js';
+import {showServices} from './services.js';
 
 /** With more resources than this, each node shows only a few, those with a problem first. */
 const MAX_UNFOLDED = 60;
@@ -15,49 +17,12 @@ const nodesOf = (resource) => Object.keys(resource.activeOn ?? {});
 const primitives = (resource) => withMembers(resource)
   .filter((each) => each.kind === 'primitive' && (nodesOf(each).length > 0 || !each.flags?.includes('orphan')));
 
-function showProblems({problems = [], readiness, status}) {
-  const subjects = new Map([
-    ...status.resources.flatMap(withMembers).flatMap((each) => [[each.name, 'resource'], [stableName(each), 'resource']]),
-    ...status.nodes.map((node) => [node.name, 'node'])]);
-  const show = ({severity, subject, sentence, command: fix}) => notice(severity,
-    box('p', '', box('strong', 'severity', severity === 'error' ? 'Error' : 'Warning'), prose(sentence), ' ',
-      subjects.has(subject) && button('', `problem ${sentence}`, (from) => inspect(subjects.get(subject), subject, from), 'Why?')),
-    fix && command(fix));
-  fill(byId('problems'), problems.length === 0 && readiness?.state !== 'not-ready'
-    ? notice('ok', box('p', '', box('strong', 'severity', 'No problems'),
-      cluster.isStale ? 'That was the last known state. The present one is unknown.' : 'Nothing needs your attention.'))
-    : firstOf('problems', problems, 4, show, updateOverview));
-}
-
-/** Whether the predictions are unfolded. A field of the page would be lost with each update. */
-let showsPredictions = false;
-
-function showReadiness({readiness}) {
-  if (readiness === undefined) {
-    fill(byId('readiness'));
-    return;
-  }
-  const {state, sentence, risks, services} = readiness;
-  const toggle = () => {
-    showsPredictions = !showsPredictions;
-    updateOverview();
-  };
-  const showRisk = (risk) => box('div', '',
-    box('p', '', prose(`${risk.sentence} ${risk.remedy ?? ''}`)), risk.command && command(risk.command));
-  const rows = services.flatMap(({name, faults}) => faults
-    .map(({fault, node, result}) => [name, `${fault.replace('-', ' ')} on ${node}`, prose(result)]));
-  fill(byId('readiness'), notice(state === 'ready' ? 'ok' : 'warning',
-    box('p', '', box('strong', 'severity', 'Failover'), prose(sentence), ' ',
-      rows.length > 0 && button('', 'predictions', toggle, showsPredictions ? 'Hide details' : 'Details')),
-    ...firstOf('risks', risks, 3, showRisk, updateOverview),
-    showsPredictions && table(['Service', 'Fault', 'Result'], rows)));
-}
-
-function showFacts({coordinator, votes, status, changed, changedBy, changes = []}) {
-  const online = status.nodes.filter((node) => node.online).length;
+function showFacts({coordinator, votes, status, daemons, changed, changedBy, changes = []}) {
+  const unreachable = daemons.filter(({state}) => state === 'not reached').map(({node}) => node);
+  const doubtful = new Set([...unreachable, ...status.nodes.filter((node) => node.unclean).map((node) => node.name)]);
+  const online = status.nodes.filter((node) => node.online && !unreachable.includes(node.name)).length;
   const all = status.resources.flatMap(primitives);
-  const unclean = new Set(status.nodes.filter((node) => node.unclean).map((node) => node.name));
-  const running = all.filter((each) => !each.flags?.includes('failed') && nodesOf(each).some((node) => !unclean.has(node)));
+  const running = all.filter((each) => !each.flags?.includes('failed') && nodesOf(each).some((node) => !doubtful.has(node)));
   const fact = (name, value, detail, isBad) => box('div', '',
     box('dt', 'muted', name), box('dd', isBad ? 'failed' : '', value, detail && box('span', 'muted', ` ${detail}`)));
   fill(byId('facts'),
@@ -66,16 +31,16 @@ function showFacts({coordinator, votes, status, changed, changedBy, changes = []
     fact('Nodes', `${online} of ${status.nodes.length}`, 'online'),
     fact('Resources', `${running.length.toLocaleString('en')} of ${all.length.toLocaleString('en')}`, 'running'),
     status.management !== 'normal' && fact('Mode', status.management, '', true),
-    changed && fact('Last change', timeText(changed), changedBy && `by ${changedBy}`),
+    changed && fact('Configuration changed', timeText(changed), changedBy && `by ${changedBy}`),
     changes.length > 0 && box('div', 'wide', box('dt', 'muted', 'Set by commands'),
       box('dd', '', firstOf('changes', changes, 3, (change) => box('div', '', prose(change)), updateOverview))));
 }
 
 /** Returns the colour and the words for a primitive on a node, or on none. */
-function describe(resource, node) {
+function describe(resource, node, isUnreachable) {
   const flags = FLAGS.filter((flag) => resource.flags?.includes(flag));
   const role = node ? resource.activeOn[node.name] : resource.targetRole === 'stopped' ? 'disabled' : 'stopped';
-  if (node?.unclean) {
+  if (node?.unclean || isUnreachable) {
     return {tone: 'warning', text: 'unknown'};
   }
   const failures = failuresOf(resource, node?.name).reduce((sum, each) => sum + Number(each.count.replace('INFINITY', 'Infinity')), 0);
@@ -90,7 +55,7 @@ function describe(resource, node) {
 }
 
 /** Lists for each node, and for `undefined`, the outermost resources with their primitives there. */
-function findEntries(status, matches) {
+function findEntries(status, daemonsByNode, matches) {
   const nodes = new Map(status.nodes.map((node) => [node.name, node]));
   const entries = new Map([undefined, ...nodes.keys()].map((name) => [name, []]));
   for (const root of status.resources) {
@@ -102,7 +67,8 @@ function findEntries(status, matches) {
       const places = nodesOf(resource).length > 0 ? nodesOf(resource) : running.has(stableName(resource)) ? [] : [undefined];
       running.add(stableName(resource));
       places.filter((name) => matchesRoot || (name !== undefined && matches(name))).forEach((name) => {
-        own.set(name, [...own.get(name) ?? [], {resource, ...describe(resource, nodes.get(name))}]);
+        const words = describe(resource, nodes.get(name), daemonsByNode.get(name)?.state === 'not reached');
+        own.set(name, [...own.get(name) ?? [], {resource, ...words}]);
       });
     }
     own.forEach((items, name) => entries.get(name)?.push({
@@ -128,7 +94,7 @@ function showEntries(place, entries, isFolded) {
         ...items.map((item) => resourceRow('member', place, item.resource, item))];
   };
   const sorted = isFolded ? [...entries].sort((one, other) => !one.worst - !other.worst) : entries;
-  return box('div', 'resources', ...firstOf(`${isFolded} ${place}`, sorted, isFolded ? 4 : MAX_UNFOLDED, show, updateOverview));
+  return box('div', 'resources', ...firstOf(`${isFolded} ${place}`, sorted, isFolded ? 4 : MAX_UNFOLDED, show, showNodes));
 }
 
 function showLinks(daemon) {
@@ -160,12 +126,13 @@ function nodeCard(name, node, daemon, entries, isFolded) {
     showLinks(daemon));
 }
 
-function showNodes({status, daemons}) {
+function showNodes() {
+  const {status, daemons} = cluster.status;
   const matches = matcher('filter');
-  const entries = findEntries(status, matches);
+  const daemonsByNode = new Map(daemons.map((daemon) => [daemon.node, daemon]));
+  const entries = findEntries(status, daemonsByNode, matches);
   const isFolded = [...entries.values()].flat().reduce((sum, {items}) => sum + items.length, 0) > MAX_UNFOLDED;
   const nodes = new Map(status.nodes.map((node) => [node.name, node]));
-  const daemonsByNode = new Map(daemons.map((daemon) => [daemon.node, daemon]));
   const names = [...new Set([...nodes.keys(), ...daemonsByNode.keys()])]
     .filter((name) => matches(name) || entries.get(name)?.length > 0);
   const isFine = (name) => !isFolded || (nodes.get(name)?.state ?? 'online').toLowerCase() === 'online';
@@ -176,16 +143,16 @@ function showNodes({status, daemons}) {
   fill(byId('nodes'),
     isFolded && idle,
     ...firstOf('nodes', names.sort((one, other) => isFine(one) - isFine(other)), 32,
-      (name) => nodeCard(name, nodes.get(name), daemonsByNode.get(name), entries.get(name) ?? [], isFolded), updateOverview),
+      (name) => nodeCard(name, nodes.get(name), daemonsByNode.get(name), entries.get(name) ?? [], isFolded), showNodes),
     !isFolded && idle,
     names.length + stopped.length === 0 && box('p', 'muted', 'No resource or node has such a name.'));
 }
 
 export function updateOverview() {
-  showProblems(cluster.status);
-  showReadiness(cluster.status);
+  showServices(inspect);
+  showNotices(inspect);
   showFacts(cluster.status);
-  showNodes(cluster.status);
+  showNodes();
 }
 
-byId('filter').addEventListener('input', () => cluster.status && showNodes(cluster.status));
+byId('filter').addEventListener('input', () => cluster.status && updateOverview());

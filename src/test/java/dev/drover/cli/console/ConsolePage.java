@@ -20,6 +20,11 @@ public final class ConsolePage implements AutoCloseable {
 
   private static final int TIMEOUT_MS = Integer.getInteger("drover.timeout", 55_000);
 
+  /** The size of a small laptop's window. */
+  private static final int WIDTH = 1280;
+
+  private static final int HEIGHT = 800;
+
   private final HeadlessBrowser browser;
 
   /** Starts a browser, or skips the test. */
@@ -27,7 +32,7 @@ public final class ConsolePage implements AutoCloseable {
     Optional<Path> program = HeadlessBrowser.findProgram();
     assumeTrue(program.isPresent(), "no chromium on the path (Debian: apt-get install chromium)");
     browser = new HeadlessBrowser(program.orElseThrow(), folder.resolve("profile"));
-    setScreen(1200, 760, "light");
+    setScreen(WIDTH, HEIGHT, "light");
   }
 
   public static boolean takesScreenshots() {
@@ -66,6 +71,20 @@ public final class ConsolePage implements AutoCloseable {
     browser.clickElement(find(selector, text));
   }
 
+  /** Returns how many elements lie wholly within the window, and are not covered by another one. */
+  public int countInView(String selector) throws IOException {
+    return Integer.parseInt(
+        browser.evaluate(
+            """
+            [...document.querySelectorAll(%s)].filter((each) => {
+              const {top, left, bottom, right} = each.getBoundingClientRect();
+              return top >= 0 && left >= 0 && bottom <= innerHeight && right <= innerWidth
+                && each.contains(document.elementFromPoint((left + right) / 2, (top + bottom) / 2));
+            }).length\
+            """
+                .formatted(new TextNode(selector))));
+  }
+
   /** Types into a field, and replaces its text. */
   public void type(String selector, String text) throws IOException {
     browser.evaluate(
@@ -82,9 +101,9 @@ public final class ConsolePage implements AutoCloseable {
   /** Saves the page in light and dark colours, and on a narrow screen. */
   public void screenshot(String name) throws IOException {
     if (takesScreenshots()) {
-      save(name + "-narrow", 390, 760, "light");
-      save(name + "-dark", 1200, 760, "dark");
-      save(name + "-light", 1200, 760, "light");
+      save(name + "-narrow", 390, HEIGHT, "light");
+      save(name + "-dark", WIDTH, HEIGHT, "dark");
+      save(name + "-light", WIDTH, HEIGHT, "light");
     }
   }
 
@@ -98,7 +117,7 @@ public final class ConsolePage implements AutoCloseable {
         Base64.getDecoder().decode(image));
   }
 
-  private void setScreen(int width, int height, String scheme) throws IOException {
+  void setScreen(int width, int height, String scheme) throws IOException {
     browser.call(
         "Emulation.setDeviceMetricsOverride",
         Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));

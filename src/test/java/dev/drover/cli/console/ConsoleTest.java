@@ -52,10 +52,14 @@ class ConsoleTest {
       READ GET /history.js
       READ GET /icon.svg
       READ GET /inspector.js
+      READ GET /notices.js
       READ GET /operation.js
+      READ GET /outcomes.js
+      READ GET /overview.css
       READ GET /overview.js
       READ GET /page.css
       READ GET /page.js
+      READ GET /services.js
       READ GET /what-if.js
       READ GET /api/status
       READ GET /api/why
@@ -66,7 +70,8 @@ class ConsoleTest {
       READ GET /api/history/why
       OPERATE GET /api/verify
       OPERATE GET /api/explore
-      OPERATE GET /api/switchover
+      OPERATE GET /api/switchovers
+      OPERATE POST /api/dismiss
       OPERATE POST /api/preview
       OPERATE POST /api/confirm
       """;

@@ -58,8 +58,9 @@ class StatusWatcherTest implements StatusWatcher.Cluster {
   @Test
   void slowStatusIsRepeatedAfterAnEventOrAPause() {
     statusTime = Duration.ofMillis(500);
-    for (int i = 0; i < 20; i++) {
-      assertThat(watcher.ageOf(poll())).isZero();
+    poll();
+    for (int i = 0; i < 19; i++) {
+      assertThat(poll().confirmedAt()).isEqualTo(now);
     }
     assertThat(statusCount).isEqualTo(1);
     lastEvent = 12;
@@ -76,8 +77,16 @@ class StatusWatcherTest implements StatusWatcher.Cluster {
     StatusWatcher.Status stale = poll();
     assertThat(stale.json()).isEqualTo("status 1");
     assertThat(stale.error()).startsWith("no member has answered within 2");
-    assertThat(watcher.ageOf(stale)).isGreaterThan(Duration.ofSeconds(2));
+    assertThat(Duration.between(stale.confirmedAt(), now)).isGreaterThan(Duration.ofSeconds(2));
     assertThat(reconnectionCount).isEqualTo(1);
-    assertThat(poll()).isEqualTo(new StatusWatcher.Status("status 2", 2, now, null));
+    assertThat(poll())
+        .isEqualTo(new StatusWatcher.Status("status 2", 2, now.minus(statusTime), null));
+  }
+
+  @Test
+  void slowStatusIsAsOldAsItsRequest() {
+    statusTime = Duration.ofMillis(1900);
+    Instant requested = now.plus(StatusWatcher.MIN_INTERVAL);
+    assertThat(poll().confirmedAt()).isEqualTo(requested);
   }
 }

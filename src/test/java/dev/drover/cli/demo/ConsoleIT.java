@@ -29,11 +29,10 @@ class ConsoleIT {
     try (DemoProcess demo =
             new DemoProcess(Files.createDirectory(folder.toRealPath().resolve("demo")));
         ConsolePage page = new ConsolePage(folder)) {
-      demo.type("console");
       String site = demo.waitForRestOf("  drover status --site ");
-      String address = demo.waitForRestOf("Open this address in a browser: ");
+      String address = demo.waitForRestOf("To watch the cluster, open the web console in a browser: ");
       page.browser().open(address, address);
-      waitForPeerOn("pcmk1", page);
+      waitForValidatorOn("node1", page);
       page.screenshot("overview");
       readRule(page);
       switchOverAndReturn(page, demo);
@@ -47,28 +46,28 @@ class ConsoleIT {
       PrintWriter ignored = new PrintWriter(new StringWriter());
       assertThat(
               Drover.run(
-                  ignored, ignored, "attribute", "set", "pcmk1", "note", MARKUP, "--site", site))
+                  ignored, ignored, "attribute", "set", "node1", "note", MARKUP, "--site", site))
           .isZero();
       page.waitFor("#facts", MARKUP);
       readDetails(page);
       assertThat(page.browser().findProblems(address)).isEmpty();
-      demo.type("kill pcmk1");
+      demo.type("kill node1");
       page.waitFor("#stale", "This is the state of");
       page.screenshot("stale");
-      page.click("#nodes button", "Peer");
+      page.click("#nodes button", "validator");
       page.waitFor("#operations button:disabled", "Move");
       demo.type("quit");
       assertThat(demo.waitForExit()).isZero();
     }
   }
 
-  private static void waitForPeerOn(String node, ConsolePage page) throws IOException {
-    page.waitFor("[data-key='%s peerservice']".formatted(node), "started");
+  private static void waitForValidatorOn(String node, ConsolePage page) throws IOException {
+    page.waitFor("[data-key='%s validator']".formatted(node), "started");
   }
 
   private static void readRule(ConsolePage page) throws IOException {
-    page.click("#nodes button", "peerservice");
-    page.waitFor("#why .sentence", "pcmk1");
+    page.click("#nodes button", "validator");
+    page.waitFor("#why .sentence", "node1");
     page.click("#why .rule summary", "");
     page.waitFor("#why .rule pre", "insertLogical");
     page.browser().evaluate("document.getElementById('inspector').scrollTop = 0");
@@ -77,53 +76,55 @@ class ConsoleIT {
     page.waitFor("#preview", "Nothing that runs would change");
     page.browser().press("Escape");
     page.click("#operations button", "Disable");
-    assertThat(page.waitFor("#preview", "drover resource disable peerservice"))
-        .contains("Stop peerservice");
+    assertThat(page.waitFor("#preview", "drover resource disable validator"))
+        .contains("Stop validator");
     page.browser().press("Escape");
     page.browser().press("Escape");
-    page.waitFor("#nodes :focus", "peerservice");
-    page.click("#nodes h3 button", "pcmk1");
+    page.waitFor("#nodes :focus", "validator");
+    page.click("#nodes h3 button", "node1");
     page.click("#operations button", "Standby");
-    assertThat(page.waitFor("#preview", "drover node standby pcmk1")).contains("Move peerservice");
+    assertThat(page.waitFor("#preview", "drover node standby node1")).contains("Move validator");
     page.click("#cancel", "");
   }
 
   private static void switchOverAndReturn(ConsolePage page, DemoProcess demo) throws IOException {
-    page.click("#nodes button", "Peer");
+    page.click("#nodes button", "validator");
     page.click("#operations button", "Switch over");
-    assertThat(page.waitFor("#preview", "drover resource switchover Peer pcmk2"))
-        .contains("Move peerservice ( pcmk1 -> pcmk2 )");
+    assertThat(page.waitFor("#preview", "drover resource switchover validator node2"))
+        .contains("Move validator ( node1 -> node2 )");
     page.screenshot("switchover-preview");
     page.click("#confirm:enabled", "");
     page.waitFor("#outcome", "is watched");
-    demo.type("stop-service peerservice");
-    assertThat(page.waitFor("#outcome .error", "has returned to pcmk1"))
-        .contains("peerservice has failed on pcmk2");
+    page.click("nav a", "Events");
+    demo.type("stop-service validator");
+    assertThat(page.waitFor("#outcome .error", "has returned to node1"))
+        .contains("validator has failed on node2");
+    page.click("nav a", "Overview");
     page.screenshot("switchover-returned");
-    page.waitFor("[data-key='pcmk2 ctzservice']", "started");
+    page.waitFor("[data-key='node2 follower']", "started");
+    page.waitFor("#services tr", "it left node2 after a failure");
     page.click("#outcome button", "Dismiss");
-    page.browser().press("Escape");
   }
 
   private static void move(ConsolePage page, DemoProcess demo) throws IOException {
-    page.click("#nodes button", "Peer");
+    page.click("#nodes button", "validator");
     page.click("#operations button", "Move");
-    assertThat(page.waitFor("#preview", "drover resource move Peer pcmk2"))
-        .contains("Move peerservice ( pcmk1 -> pcmk2 )", "Move ctzservice");
+    assertThat(page.waitFor("#preview", "drover resource move validator node2"))
+        .contains("Move validator ( node1 -> node2 )", "Move follower");
     page.screenshot("preview");
 
-    demo.type("resource disable Ctz");
-    page.waitFor("[data-key=' VIP2']", "disabled");
+    demo.type("resource disable follower");
+    page.waitFor("[data-key=' follower']", "disabled");
     page.waitFor("#changed", "The cluster has changed since this preview");
     page.click("#confirm", "");
     page.waitFor("#changed", "Nothing was changed");
-    assertThat(page.waitFor("#preview", "Move peerservice")).doesNotContain("ctzservice");
-    waitForPeerOn("pcmk1", page);
+    assertThat(page.waitFor("#preview", "Move validator")).doesNotContain("follower");
+    waitForValidatorOn("node1", page);
     page.screenshot("preview-changed");
 
     page.click("#confirm:enabled", "");
-    page.waitFor("#outcome", "Move Peer");
-    waitForPeerOn("pcmk2", page);
+    page.waitFor("#outcome", "Move validator");
+    waitForValidatorOn("node2", page);
     page.screenshot("moved");
     page.click("#outcome button", "Dismiss");
     page.browser().press("Escape");
@@ -131,13 +132,13 @@ class ConsoleIT {
 
   private static void whatIf(ConsolePage page) throws IOException {
     // One fault is enough here, and all of them take many seconds.
-    page.browser().evaluate("document.getElementById('fault-filter').value = 'pcmk2 loses'");
+    page.browser().evaluate("document.getElementById('fault-filter').value = 'node2 loses'");
     page.click("nav a", "What if");
-    // The simulation starts from the present state, in which Peer runs on pcmk2.
-    assertThat(page.waitFor("#faults tr", "pcmk2 loses power")).contains("moves to pcmk1");
+    // The simulation starts from the present state, in which validator runs on node2.
+    assertThat(page.waitFor("#faults tr", "node2 loses power")).contains("moves to node1");
     page.waitFor("#findings .notice", "");
     page.screenshot("what-if");
-    assertThat(page.waitFor("#faults", "Incomplete")).doesNotContain("pcmk1 loses power");
+    assertThat(page.waitFor("#faults", "Incomplete")).doesNotContain("node1 loses power");
     page.click("nav a", "Overview");
   }
 
@@ -145,15 +146,15 @@ class ConsoleIT {
     if (ConsolePage.takesScreenshots()) {
       demo.type("break-fencing");
     }
-    demo.type("kill pcmk2");
+    demo.type("kill node2");
     if (ConsolePage.takesScreenshots()) {
-      page.waitFor("#nodes .machine.error", "pcmk2");
+      page.waitFor("#nodes .machine.error", "node2");
       page.screenshot("failover");
       demo.type("fix-fencing");
     }
-    waitForPeerOn("pcmk1", page);
+    waitForValidatorOn("node1", page);
     page.waitFor("#freshness", "Live");
-    assertThat(page.waitFor("#nodes .machine:has([data-key='node pcmk2'])", "last fenced"))
+    assertThat(page.waitFor("#nodes .machine:has([data-key='node node2'])", "last fenced"))
         .contains("No resources");
     page.screenshot("failed-over");
   }
@@ -165,43 +166,43 @@ class ConsoleIT {
   }
 
   private static void readDetails(ConsolePage page) throws IOException {
-    page.click("#nodes h3 button", "pcmk1");
+    page.click("#nodes h3 button", "node1");
     unfold(page, "Attributes");
     page.waitFor("#settings pre", "note=" + MARKUP);
-    page.click("#nodes h3 button", "pcmk2");
-    page.waitFor("#past td", "pcmk2");
+    page.click("#nodes h3 button", "node2");
+    page.waitFor("#past td", "node2");
     page.screenshot("node");
-    page.click("#nodes button", "peerservice");
+    page.click("#nodes button", "validator");
     unfold(page, "Constraints");
-    page.waitFor("#settings pre", "Ctz");
+    page.waitFor("#settings pre", "follower");
     unfold(page, "Parameters");
-    page.waitFor("#settings pre", "primitive: peerservice");
+    page.waitFor("#settings pre", "primitive: validator");
     page.screenshot("settings");
     page.click("nav a", "Events");
-    page.waitFor("#fencing-list td", "pcmk2");
+    page.waitFor("#fencing-list td", "node2");
     page.waitFor("#event-list td", MARKUP);
     page.screenshot("events");
-    page.type("#event-filter", "Peer");
-    assertThat(page.waitFor("#event-list", "Peer is moved")).doesNotContain("peerservice on");
+    page.type("#event-filter", "validator");
+    assertThat(page.waitFor("#event-list", "validator is moved")).doesNotContain("follower on");
     page.click("nav a", "Overview");
   }
 
   private static void flap(ConsolePage page, DemoProcess demo) throws IOException {
-    demo.type("resource meta peerservice migration-threshold=100");
+    demo.type("resource meta validator migration-threshold=100");
     for (int i = 1; i <= (ConsolePage.takesScreenshots() ? 6 : 1); i++) {
-      demo.type("stop-service peerservice");
-      page.waitFor("[data-key='pcmk1 peerservice'] .warning", "started, " + i + " failure");
+      demo.type("stop-service validator");
+      page.waitFor("[data-key='node1 validator'] .warning", "started, " + i + " failure");
     }
   }
 
   private static void readHistory(ConsolePage page) throws IOException {
     page.click("nav a", "History");
     page.waitFor("#events tr", "peer is no longer part of the cluster");
-    page.waitFor("#chart [aria-label^='peerservice runs on pcmk1']", "");
+    page.waitFor("#chart [aria-label^='validator runs on node1']", "");
     page.screenshot("history");
-    page.waitFor("#events tr", "peerservice has failed on pcmk1");
+    page.waitFor("#events tr", "validator has failed on node1");
     page.click("#events button", "fence (");
-    assertThat(page.waitFor("#answer .sentence", "pcmk2")).contains("fenced");
+    assertThat(page.waitFor("#answer .sentence", "node2")).contains("fenced");
     page.screenshot("history-why");
     page.browser().evaluate("document.getElementById('until').value = '2001-01-01T00:00'");
     page.click("#fold-history", "");

@@ -1,70 +1,52 @@
 package dev.drover.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.format.PackagedText;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests that the demo's cluster file differs from that of the validator pair only in agents,
- * timeouts and what needs a real signer.
- */
+/** Tests that the demo's cluster is that of the README, with dummy agents. */
 class DemoClusterFileTest {
-  private static Configuration original;
-  private static Configuration adapted;
+  private static Configuration readme;
+  private static Configuration demo;
 
   @BeforeAll
   static void read() throws Exception {
-    String text = Files.readString(Path.of("scenarios/validator-pair/cluster.yaml"));
-    original = ClusterFileReader.read(text, "real").configuration();
-    adapted = ClusterFileReader.read(DemoFolder.adaptClusterFile(text), "demo").configuration();
+    String example = Files.readString(Path.of("scenarios/validator/cluster.yaml"));
+    readme = ClusterFileReader.read(example, "readme").configuration();
+    String own = PackagedText.read(DemoCluster.class, "cluster.yaml");
+    demo = ClusterFileReader.read(own, "demo").configuration();
   }
 
   @Test
   void usesOnlyDummyAgents() {
-    Set<String> agents =
-        resources(adapted)
-            .map(ResourceConfig::agent)
-            .filter(Objects::nonNull)
-            .map(Object::toString)
-            .collect(Collectors.toSet());
-    assertEquals(Set.of("ocf:demo:dummy", "stonith:fence_demo"), agents);
+    assertThat(demo.allResources().map(resource -> String.valueOf(resource.agent())))
+        .containsOnly("ocf:demo:dummy", "stonith:fence_demo");
   }
 
   @Test
-  void hasNoSettingsThatNeedAUnitOrAChain() {
-    assertThat(
-            resources(adapted)
-                .flatMap(resource -> resource.meta().stream())
-                .flatMap(set -> set.values().keySet().stream()))
-        .contains("priority")
-        .noneMatch(name -> name.contains("drover-"));
+  void hasTheNamesOfTheReadme() {
+    assertThat(nodesOf(demo)).isEqualTo(nodesOf(readme)).isEqualTo(DemoCluster.MEMBERS);
+    assertThat(demo.allResources().map(ResourceConfig::id).toList())
+        .isEqualTo(readme.allResources().map(ResourceConfig::id).toList());
   }
 
   @Test
-  void keepsResourceNamesAndConstraints() {
-    assertEquals(names(original), names(adapted));
-    assertEquals(original.colocations(), adapted.colocations());
-    assertEquals(original.orders(), adapted.orders());
-    assertEquals(original.locations(), adapted.locations());
+  void hasTheConstraintsOfTheReadme() {
+    assertThat(demo.colocations()).isEqualTo(readme.colocations());
+    assertThat(demo.orders()).isEqualTo(readme.orders());
+    assertThat(demo.locations()).isEqualTo(readme.locations());
   }
 
-  private static List<String> names(Configuration configuration) {
-    return resources(configuration).map(ResourceConfig::id).toList();
-  }
-
-  private static Stream<ResourceConfig> resources(Configuration configuration) {
-    return configuration.allResources();
+  private static List<String> nodesOf(Configuration configuration) {
+    return configuration.nodes().stream().map(NodeConfig::name).toList();
   }
 }

@@ -36,8 +36,8 @@ class DemoClusterIT {
     try (DemoProcess demo = new DemoProcess(temporaryFolder)) {
       for (String line : Files.readAllLines(Path.of("src/test/resources/demo-session.txt"))) {
         if (line.equals(PROMPT + "quit")) {
-          demo.type("why Peer");
-          demo.waitForRestOf("Peer runs on pcmk2");
+          demo.type("why validator");
+          demo.waitForRestOf("validator runs on node2");
         }
         if (line.startsWith(PROMPT)) {
           demo.type(line.substring(PROMPT.length()));
@@ -45,7 +45,7 @@ class DemoClusterIT {
         if (!line.equals("…")) {
           demo.waitForLine(line);
         }
-        if (line.equals(PROMPT + "kill pcmk1")) {
+        if (line.equals(PROMPT + "kill node1")) {
           assertTrue(
               !DemoProcesses.findProcesses(temporaryFolder).isEmpty(),
               "the nodes are processes of their own");

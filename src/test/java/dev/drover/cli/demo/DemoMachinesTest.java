@@ -43,8 +43,8 @@ class DemoMachinesTest {
   void createMachines() throws IOException {
     DemoProcesses.assumeRequirements();
     folder = new DemoFolder(temporaryFolder.toRealPath());
-    Files.createDirectories(folder.nodeFolder("pcmk1"));
-    Files.createFile(folder.siteFile("pcmk1"));
+    Files.createDirectories(folder.nodeFolder("node1"));
+    Files.createFile(folder.siteFile("node1"));
     folder.writePrograms();
     machines = new DemoMachines(folder, DAEMON, programs, node -> {});
   }
@@ -52,47 +52,47 @@ class DemoMachinesTest {
   @AfterEach
   void stopMachines() throws IOException {
     if (machines != null) {
-      machines.powerOff("pcmk1");
+      machines.powerOff("node1");
     }
     programs.close();
   }
 
   @Test
   void powerOffKillsProcessesWithoutParent() throws Exception {
-    machines.start("pcmk1");
+    machines.start("node1");
     waitUntil("both processes are there", () -> countProcesses() == 2);
-    machines.powerOff("pcmk1");
+    machines.powerOff("node1");
     assertEquals(0, countProcesses());
-    assertFalse(machines.isOn("pcmk1"));
+    assertFalse(machines.isOn("node1"));
   }
 
   @Test
   void powerOffKillsFrozenProcesses() throws Exception {
-    machines.start("pcmk1");
+    machines.start("node1");
     waitUntil("both processes are there", () -> countProcesses() == 2);
-    machines.freeze("pcmk1");
+    machines.freeze("node1");
     assertEquals(2, countProcesses());
-    assertTrue(machines.isOn("pcmk1"));
-    machines.powerOff("pcmk1");
+    assertTrue(machines.isOn("node1"));
+    machines.powerOff("node1");
     assertEquals(0, countProcesses());
   }
 
   @Test
   void rejectsStartingARunningNode() throws Exception {
-    machines.start("pcmk1");
-    IOException error = assertThrows(IOException.class, () -> machines.start("pcmk1"));
-    assertEquals("`pcmk1` is already running", error.getMessage());
+    machines.start("node1");
+    IOException error = assertThrows(IOException.class, () -> machines.start("node1"));
+    assertEquals("`node1` is already running", error.getMessage());
   }
 
   @Test
   void rejectsPoweringOffAnUnknownNode() {
-    IOException error = assertThrows(IOException.class, () -> machines.powerOff("pcmk9"));
-    assertEquals("off pcmk9: found `pcmk9`, expected a node of the demo", error.getMessage());
+    IOException error = assertThrows(IOException.class, () -> machines.powerOff("node9"));
+    assertEquals("off node9: found `node9`, expected a node of the demo", error.getMessage());
   }
 
   @Test
   void guardStopsTheNodesOfAKilledDemo() throws Exception {
-    machines.start("pcmk1");
+    machines.start("node1");
     waitUntil("both processes are there", () -> countProcesses() == 2);
     Process demo = new ProcessBuilder("/bin/sleep", "1000").start();
     String guard = folder.programFile("guard").toString();

@@ -46,9 +46,9 @@ final class DemoProcess implements AutoCloseable {
     input.println(line);
   }
 
-  /** Waits for a line after those that were found before. Times and durations may differ. */
+  /** Waits for a line after those that were found before. Times and addresses may differ. */
   void waitForLine(String line) throws InterruptedException {
-    waitFor(line, found -> withoutTimes(found).equals(withoutTimes(line)));
+    waitFor(line, found -> comparable(found).equals(comparable(line)));
   }
 
   /** Waits for a line with a beginning, and returns the rest of it. */
@@ -76,8 +76,10 @@ final class DemoProcess implements AutoCloseable {
     }
   }
 
-  private static String withoutTimes(String line) {
-    return line.replaceAll("\\d\\d:\\d\\d:\\d\\d\\.\\d", "TIME").replaceAll("\\d+ ms", "N ms");
+  private static String comparable(String line) {
+    return line.replaceAll("\\d\\d:\\d\\d:\\d\\d\\.\\d", "TIME")
+        .replaceAll("\\d+ ms", "N ms")
+        .replaceAll(":\\d+/\\w+/$", ":PORT/TOKEN/");
   }
 
   /** Waits for the end of the process, and returns its exit code. */

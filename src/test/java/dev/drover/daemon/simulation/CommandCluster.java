@@ -249,6 +249,14 @@ public final class CommandCluster implements AutoCloseable {
     }
   }
 
+  /** Cuts the power of a machine. */
+  public void powerOff(String node) {
+    // A console may be running the simulation on another thread.
+    synchronized (access) {
+      cluster.machine(node).powerOff();
+    }
+  }
+
   /** Resets a machine. It then answers on the network, but does not start its daemon. */
   public void resetWithoutDaemon(String node) {
     cluster.machine(node).powerOff();

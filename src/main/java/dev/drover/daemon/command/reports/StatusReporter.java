@@ -29,6 +29,7 @@ import dev.drover.format.report.ClusterStatusReport;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.format.report.MonitoringStatusXml;
 import dev.drover.format.report.ReadinessReport;
+import dev.drover.format.report.ServiceChange;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
@@ -193,7 +194,8 @@ public final class StatusReporter {
       return formatProblems(command, data.problems(), readiness);
     }
     if (command.isJson()) {
-      return CommandResponse.ok(ClusterStatusJson.of(data, readiness));
+      List<ServiceChange> changes = ServiceChange.findAll(data.assessment(), state.status());
+      return CommandResponse.ok(ClusterStatusJson.of(data, changes, readiness));
     }
     ClusterStatusReport.Part part = command.part();
     if (part != null) {
