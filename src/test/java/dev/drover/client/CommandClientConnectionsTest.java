@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.transport.Backoff;
 import dev.drover.transport.Connection;
 import dev.drover.transport.Connection.ConnectionListener;
@@ -28,9 +29,11 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
@@ -123,6 +126,22 @@ class CommandClientConnectionsTest {
         .hasMessageContaining("none is reachable");
   }
 
+  @Test
+  void connectionThatTheOperatorClosesIsNotBlamedOnTheMember() {
+    PeerIdentity member = new PeerIdentity("ring", PeerRole.MEMBER, "a");
+    Connection connection = new SilentConnection(member);
+    CommandClientConnections connections = new CommandClientConnections(() -> "rejected");
+    connections.opened(connection);
+    CompletableFuture<CommandResponse> response = new CompletableFuture<>();
+    connections.register(connection, response);
+
+    connections.closed(
+        connection,
+        new Disconnection(DisconnectReason.CLOSED_LOCALLY, "a", member, "closed by this side"));
+
+    assertThatThrownBy(() -> response.getNow(null)).hasRootCauseMessage("a did not respond");
+  }
+
   private TlsCredentials credentials(
       CertificateIssuer issuer, Credential authority, PeerIdentity peer) throws Exception {
     new PemFiles(folder)
@@ -133,6 +152,44 @@ class CommandClientConnectionsTest {
             folder.resolve("authority.pem"),
             folder.resolve(peer.name() + ".pem"),
             folder.resolve(peer.name() + ".key")));
+  }
+
+  /** A connection to a member that never answers. */
+  private record SilentConnection(PeerIdentity peer) implements Connection {
+    @Override
+    public Instant certificateTime() {
+      return Instant.EPOCH;
+    }
+
+    @Override
+    public String remoteHost() {
+      return "127.0.0.1";
+    }
+
+    @Override
+    public InetSocketAddress listenAddress() {
+      return new InetSocketAddress(remoteHost(), 0);
+    }
+
+    @Override
+    public String id() {
+      return peer.name();
+    }
+
+    @Override
+    public boolean send(Frame frame) {
+      return true;
+    }
+
+    @Override
+    public void setReadingEnabled(boolean enabled) {
+      /* Nothing arrives. */
+    }
+
+    @Override
+    public void close() {
+      /* The test reports the end itself. */
+    }
   }
 
   /** A member that sends only heartbeats. */

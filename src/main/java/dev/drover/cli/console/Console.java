@@ -128,8 +128,8 @@ public final class Console implements AutoCloseable {
             connection, monotonicClock, task -> DaemonThreads.start("console-status", task));
     simulation = new LiveSimulation(site, err);
     switchovers = new ConsoleSwitchovers(client, connection);
-    previews =
-        new OperationPreviews(new OperationCommands(client, connection, simulation, switchovers));
+    var commands = new OperationCommands(client, connection, simulation, switchovers);
+    previews = new OperationPreviews(commands);
     history = new DecisionHistory(client.site(), watcher);
     Router router = new Router(routes(), token, role);
     try {

@@ -126,7 +126,8 @@ final class DecisionHistory implements AutoCloseable {
                 new RejectedRequestException(
                     404, "the cluster did not know `" + subject + "` at this time"));
     return Route.json(
-        SubjectExplanationReport.of(explanation, StatePositionFinder.NONE, ReportForm.JSON));
+        SubjectExplanationReport.of(
+            explanation.withoutAdvice(), StatePositionFinder.NONE, ReportForm.JSON));
   }
 
   private static String describe(RecordingSummary summary, Series series) {

@@ -32,7 +32,7 @@ final class FailoverOutlook {
     if (state.isInactive()) {
       return new Badge(Tone.NEUTRAL, "it does not run");
     } else if (state == ServiceState.UNKNOWN) {
-      return UNKNOWN;
+      return service != null && service.isAtRisk() ? new Badge(Tone.WARNING, "not now") : UNKNOWN;
     } else if (service != null && service.isRunning() && service.isAtRisk()) {
       // As in the status, a known obstacle counts until a later simulation has found it gone.
       return describeObstacle(service);

@@ -37,6 +37,23 @@ public record SubjectExplanation(
     List<String> parts,
     List<Cause> scoreRules,
     List<String> history) {
+  /** Returns a copy for a past decision, whose advice would be about a state that is gone. */
+  public SubjectExplanation withoutAdvice() {
+    return new SubjectExplanation(
+        subject,
+        sentence,
+        detail,
+        goal,
+        List.of(),
+        proof,
+        List.of(),
+        nodes,
+        causes,
+        parts,
+        scoreRules,
+        history);
+  }
+
   /** Returns a copy with a proof. */
   public SubjectExplanation withProof(List<Cause> newProof) {
     return new SubjectExplanation(

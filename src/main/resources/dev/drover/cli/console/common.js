@@ -128,11 +128,11 @@ export function prose(text) {
 const SINGLE_COMMAND = /(?:'[^']*'|\\.|(?! && )[^'\\])+(?: && )?/g;
 
 /**
- * Lets each `drover` in a line find this cluster. One that runs on a node through `ssh` finds it anyway.
+ * Lets each `drover` in a line find this cluster. One that runs through `ssh` finds it anyway, and `drover rules` needs none.
  * @param {string} line
  */
 export function withSite(line) {
-  return line.replace(SINGLE_COMMAND, (single) => (cluster.siteOption && single.startsWith('drover ')
+  return line.replace(SINGLE_COMMAND, (single) => (cluster.siteOption && /^drover (?!rules )/.test(single)
     ? single.replace(/( && )?$/, (separator) => ` ${cluster.siteOption}${separator}`)
     : single));
 }

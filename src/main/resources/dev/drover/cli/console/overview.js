@@ -106,7 +106,7 @@ function showLinks(daemon) {
 function nodeCard(name, node, daemon, entries, isFolded) {
   const isReached = daemon?.state !== 'not reached';
   const isFencing = cluster.status.fencing.some(({target, state}) => target === name && state === 'pending');
-  const recorded = node?.state.toLowerCase() ?? 'online';
+  const recorded = node?.unclean ? 'must be fenced' : node?.state.toLowerCase() ?? 'online';
   // The cluster counts a silent node as online until its grace period ends.
   const isSilent = !isReached && (node === undefined || node.online) && !node?.unclean;
   const fenced = node && !node.online && !node.unclean

@@ -13,7 +13,7 @@ nodes: [node1, node2]
 resources:
   - primitive: validator
     agent: ocf:demo:dummy
-    options: {priority: 10}
+    options: {priority: 10, x-suppress-signer-without-handover: The dummy service signs nothing.}
     operations: {monitor: 2s}
   - primitive: follower
     agent: ocf:demo:dummy

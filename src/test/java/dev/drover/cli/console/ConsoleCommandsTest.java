@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The console adds {@code --site} to each {@code drover} command that it suggests. */
+/** The console adds {@code --site} to each command that it suggests, except {@code drover rules}. */
 class ConsoleCommandsTest {
   /** Returns the commands of all remedies, without {@code drover} and without arguments. */
   static Stream<String> commands() {
     return Stream.of(RemedyKind.values())
         .flatMap(kind -> Stream.of(String.join(" ", kind.of("X", "X").words()).split(" && ")))
-        .filter(command -> command.startsWith("drover "))
+        .filter(command -> command.startsWith("drover ") && !command.startsWith("drover rules "))
         .map(command -> command.substring("drover ".length()).replaceFirst(" [^a-z].*", ""))
         .distinct();
   }

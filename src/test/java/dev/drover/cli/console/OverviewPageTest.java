@@ -32,6 +32,7 @@ class OverviewPageTest extends FiveServiceCluster {
   private final List<Throwable> errors = new CopyOnWriteArrayList<>();
   private UninterruptedAccess access;
   private ConsolePage page;
+  private Console console;
 
   @BeforeEach
   void startBrowser() throws IOException {
@@ -44,15 +45,18 @@ class OverviewPageTest extends FiveServiceCluster {
     if (page != null) {
       page.close();
     }
+    if (console != null) {
+      console.close();
+    }
     access.awaitIdle();
     assertThat(errors).isEmpty();
   }
 
-  private Console open(String operator, String view) throws Exception {
+  private void open(String operator, String view) throws Exception {
     Path site = folder.resolve(operator + ".yaml");
     CommandLine command = new CommandLine(CommandSpec.create());
     ClusterAccessBinding.bind(command, access);
-    Console console =
+    console =
         new Console(
             SiteOption.of(site, command.getCommandSpec()),
             List.of("--site", "my site.yaml"),
@@ -61,42 +65,40 @@ class OverviewPageTest extends FiveServiceCluster {
             errors::add);
     page.browser().open(console.address() + "#" + view, console.address());
     page.waitFor("#freshness", "Live");
-    return console;
   }
 
   @Test
   void failoverShowsEveryServiceAndTheWorstProblemWithoutScrolling() throws Exception {
-    try (Console console = open("ann", "overview")) {
-      assertThat(page.waitFor(ROWS, "shop")).contains("running", "node1", " ago", "yes");
-      page.screenshot("five-services");
+    open("ann", "overview");
+    assertThat(page.waitFor(ROWS, "shop")).contains("running", "node1", " ago", "yes");
+    page.screenshot("five-services");
 
-      loseNodeWithoutFencing();
-      page.waitFor(WORST_PROBLEM, "");
-      page.waitFor("#problems", "the switch is broken");
-      for (String service : SERVICES) {
-        assertThat(page.waitFor(ROWS, service)).contains("unknown", "node1 (last seen)");
-      }
-      assertEverythingIsInView();
-      page.screenshot("five-services-lost");
-      openWorstProblem();
-
-      page.click(ROWS + " .place", "");
-      page.waitFor("#why .sentence", "shop");
-      assertThat(page.countInView(ROWS)).isEqualTo(SERVICES.size());
-      page.screenshot("five-services-why");
-      page.browser().press("Escape");
-      page.waitFor("#services :focus", "shop");
-
-      repairFencing();
-      page.waitFor(ROWS + ":last-child .place", "node2");
-      page.waitFor(ROWS + ":last-child .badge", "running");
-      assertThat(page.countInView(ROWS)).isEqualTo(SERVICES.size());
-      page.screenshot("five-services-moved");
-      page.setScreen(390, 800, "light");
-      assertThat(page.browser().evaluate("document.documentElement.scrollWidth <= innerWidth"))
-          .isEqualTo("true");
-      assertThat(page.browser().findProblems(console.address())).isEmpty();
+    loseNodeWithoutFencing();
+    page.waitFor(WORST_PROBLEM, "");
+    page.waitFor("#problems", "the switch is broken");
+    for (String service : SERVICES) {
+      assertThat(page.waitFor(ROWS, service)).contains("unknown", "node1 (last seen)");
     }
+    assertEverythingIsInView();
+    page.screenshot("five-services-lost");
+    openProblem();
+
+    page.click(ROWS + " .place", "");
+    page.waitFor("#why .sentence", "shop");
+    assertThat(page.countInView(ROWS)).isEqualTo(SERVICES.size());
+    page.screenshot("five-services-why");
+    page.browser().press("Escape");
+    page.waitFor("#services :focus", "shop");
+
+    repairFencing();
+    page.waitFor(ROWS + ":last-child .place", "node2");
+    page.waitFor(ROWS + ":last-child .badge", "running");
+    assertThat(page.countInView(ROWS)).isEqualTo(SERVICES.size());
+    page.screenshot("five-services-moved");
+    page.setScreen(390, 800, "light");
+    assertThat(page.browser().evaluate("document.documentElement.scrollWidth <= innerWidth"))
+        .isEqualTo("true");
+    assertThat(page.browser().findProblems(console.address())).isEmpty();
   }
 
   private void assertEverythingIsInView() throws IOException {
@@ -110,8 +112,8 @@ class OverviewPageTest extends FiveServiceCluster {
   }
 
   /** An opened problem stays open when the overview is drawn again. */
-  private void openWorstProblem() throws IOException {
-    page.click(WORST_PROBLEM + " summary", "");
+  private void openProblem() throws IOException {
+    page.click(".line summary", "could not be fenced");
     assertThat(page.waitFor(".line[open] .command code", "drover ")).endsWith(SITE_OPTION);
     page.browser().evaluate("import('./overview.js').then((view) => view.updateOverview())");
     page.waitFor(".line[open]", "");
@@ -119,73 +121,69 @@ class OverviewPageTest extends FiveServiceCluster {
 
   @Test
   void standbyOfTheLastNodeSaysFirstThatEveryServiceStops() throws Exception {
-    try (Console unused = open("ann", "overview")) {
-      page.click(ROWS, "mail");
-      page.click("#operations button", "Disable");
-      assertThat(page.waitFor("#preview", "drover resource disable mail" + SITE_OPTION))
-          .startsWith("mail would stop");
-      page.click("#cancel", "");
+    open("ann", "overview");
+    page.click(ROWS, "mail");
+    page.click("#operations button", "Disable");
+    assertThat(page.waitFor("#preview", "drover resource disable mail" + SITE_OPTION))
+        .startsWith("mail would stop");
+    page.click("#cancel", "");
 
-      run("node standby node2 --wait=1min");
-      page.waitFor("#nodes .badge", "standby");
-      page.click("#nodes h3 button", "node1");
-      page.click("#operations button", "Standby");
-      assertThat(page.waitFor("#preview", "drover node standby node1"))
-          .startsWith("Every service would stop: shop, database, mail, queue and wiki.");
-      page.screenshot("last-standby");
-      page.click("#confirm:enabled", "");
-      assertThat(page.waitFor("#outcome", "node1 is in standby.")).doesNotContain("index");
-    }
+    run("node standby node2 --wait=1min");
+    page.waitFor("#nodes .badge", "standby");
+    page.click("#nodes h3 button", "node1");
+    page.click("#operations button", "Standby");
+    assertThat(page.waitFor("#preview", "drover node standby node1"))
+        .startsWith("Every service would stop: shop, database, mail, queue and wiki.");
+    page.screenshot("last-standby");
+    page.click("#confirm:enabled", "");
+    assertThat(page.waitFor("#outcome", "node1 is in standby.")).doesNotContain("index");
   }
 
   @Test
   void outcomeOfASwitchoverAppearsInEveryViewAndPage() throws Exception {
-    try (Console console = open("ann", "overview")) {
-      page.click(ROWS, "mail");
-      page.click("#operations button", "Switch over");
-      page.waitFor("#preview", "drover resource switchover mail node2");
-      page.click("#confirm:enabled", "");
-      page.waitFor("#outcome", "In progress");
-      page.click("nav a", "Events");
-      page.click("#outcome button", "Dismiss");
-      page.waitFor("body:has(#switchovers:empty)", "");
+    open("ann", "overview");
+    page.click(ROWS, "mail");
+    page.click("#operations button", "Switch over");
+    page.waitFor("#preview", "drover resource switchover mail node2");
+    page.click("#confirm:enabled", "");
+    page.waitFor("#outcome", "In progress");
+    page.click("nav a", "Events");
+    page.click("#outcome button", "Dismiss");
+    page.waitFor("body:has(#switchovers:empty)", "");
 
-      cluster.waitUntil("mail moves", () -> Files.exists(folder.resolve("services/mail.node2")));
-      pause(Duration.ofMinutes(2));
-      assertThat(page.waitFor("#outcome", "Done")).contains("Switchover of mail to node2");
-      page.browser().open("about:blank", "about:blank");
-      page.browser().open(console.address(), console.address());
-      page.click("#outcome .ok button", "Dismiss");
-      page.waitFor("body:has(#switchovers:empty)", "");
-    }
+    cluster.waitUntil("mail moves", () -> Files.exists(folder.resolve("services/mail.node2")));
+    pause(Duration.ofMinutes(2));
+    assertThat(page.waitFor("#outcome", "Done")).contains("Switchover of mail to node2");
+    page.browser().open("about:blank", "about:blank");
+    page.browser().open(console.address(), console.address());
+    page.click("#outcome .ok button", "Dismiss");
+    page.waitFor("body:has(#switchovers:empty)", "");
   }
 
   @Test
   void whatIfCountsTimeFromItsStart() throws Exception {
     run("node standby node2 --wait=1min");
-    try (Console unused = open("ann", "overview")) {
-      page.browser().evaluate("document.getElementById('fault-filter').value = 'node1 loses power'");
-      page.click("nav a", "What if");
-      assertThat(page.waitFor("#faults tr", "node1 loses power"))
-          .containsPattern("fenced at 0:\\d\\d:\\d\\d")
-          .doesNotContainPattern("\\d\\dZ");
-    }
+    open("ann", "overview");
+    page.browser().evaluate("document.getElementById('fault-filter').value = 'node1 loses power'");
+    page.click("nav a", "What if");
+    assertThat(page.waitFor("#faults tr", "node1 loses power"))
+        .containsPattern("fenced at 0:\\d\\d:\\d\\d")
+        .doesNotContainPattern("\\d\\dZ");
   }
 
   @Test
   void readerGetsNoSimulationAndAllTimesInUtc() throws Exception {
     cluster.addOperator("reader", OperatorRole.READ);
     page.browser().call("Emulation.setTimezoneOverride", Map.of("timezoneId", "Asia/Tokyo"));
-    try (Console unused = open("reader", "what-if")) {
-      page.waitFor(ROWS, "shop");
-      assertThat(page.waitFor("nav", "Overview")).doesNotContain("What if");
-      assertThat(callCommon("timeText('2001-02-03T04:05:06.789Z')"))
-          .isEqualTo("2001-02-03 04:05:06Z");
-      assertThat(callCommon("withSite(`drover why 'a && drover b' && ssh a drover status && drover status`)"))
-          .isEqualTo(
-              "drover why 'a && drover b'%1$s && ssh a drover status && drover status%1$s"
-                  .formatted(SITE_OPTION));
-    }
+    open("reader", "what-if");
+    page.waitFor(ROWS, "shop");
+    assertThat(page.waitFor("nav", "Overview")).doesNotContain("What if");
+    assertThat(callCommon("timeText('2001-02-03T04:05:06.789Z')"))
+        .isEqualTo("2001-02-03 04:05:06Z");
+    assertThat(callCommon("withSite(`drover why 'a && drover b' && ssh a drover status && drover rules show a && drover status`)"))
+        .isEqualTo(
+            "drover why 'a && drover b'%1$s && ssh a drover status && drover rules show a && drover status%1$s"
+                .formatted(SITE_OPTION));
   }
 
   private String callCommon(String call) throws IOException {

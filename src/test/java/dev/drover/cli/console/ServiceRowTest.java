@@ -34,7 +34,7 @@ class ServiceRowTest extends FiveServiceCluster {
     assertThat(lost.state()).isEqualTo(ServiceState.UNKNOWN);
     assertThat(lost.place()).isEqualTo("node1 (last seen)");
     assertThat(lost.changed()).isBetween(loss, loss.plusSeconds(10));
-    assertThat(lost.failover().text()).isEqualTo("unknown");
+    assertThat(lost.failover().text()).isEqualTo("not now");
 
     Instant repair = later();
     repairFencing();

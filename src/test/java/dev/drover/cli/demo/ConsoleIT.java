@@ -36,6 +36,7 @@ class ConsoleIT {
       page.screenshot("overview");
       readRule(page);
       switchOverAndReturn(page, demo);
+      readPastSwitchover(page);
       move(page, demo);
       whatIf(page);
       failOver(page, demo);
@@ -104,6 +105,21 @@ class ConsoleIT {
     page.waitFor("[data-key='node2 follower']", "started");
     page.waitFor("#services tr", "it left node2 after a failure");
     page.click("#outcome button", "Dismiss");
+  }
+
+  /** The switchover has left no constraint, so its decisions have nothing to advise. */
+  private static void readPastSwitchover(ConsolePage page) throws IOException {
+    page.click("nav a", "History");
+    page.waitFor("#events button", "stop");
+    String stops =
+        "[...document.querySelectorAll('#events button')].filter((each) => each.innerText.includes('stop'))";
+    int count = Integer.parseInt(page.browser().evaluate(stops + ".length"));
+    for (int i = 0; i < count; i++) {
+      page.browser().evaluate("%s[%d].click()".formatted(stops, i));
+      page.waitFor("#answer:not(:has(.waiting)) .sentence", "");
+      assertThat(page.waitFor("#answer", "")).doesNotContain("drover resource");
+    }
+    page.click("nav a", "Overview");
   }
 
   private static void move(ConsolePage page, DemoProcess demo) throws IOException {
