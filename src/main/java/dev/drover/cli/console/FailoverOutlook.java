@@ -63,7 +63,8 @@ final class FailoverOutlook {
   private static Badge describeTakeover(ServiceReadiness service) {
     Takeover takeover = service.takeover();
     if (takeover != null && takeover.hasFailed()) {
-      return new Badge(Tone.WARNING, "yes, but it left %s after a failure".formatted(takeover.node()));
+      return new Badge(
+          Tone.WARNING, "yes, but it left %s after a failure".formatted(takeover.node()));
     } else if (takeover != null && takeover.lastRun() == null) {
       return new Badge(Tone.WARNING, "yes, but it has never run on " + takeover.node());
     }

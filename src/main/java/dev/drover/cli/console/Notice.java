@@ -36,7 +36,10 @@ record Notice(
       notices.add(new Notice("none", new Badge(Tone.OK, "OK"), ProblemReport.NOTHING, null, null));
     }
     if (readiness != null) {
-      readiness.risks().stream().filter(risk -> !repeatsRow(risk)).map(Notice::of).forEach(notices::add);
+      readiness.risks().stream()
+          .filter(risk -> !repeatsRow(risk))
+          .map(Notice::of)
+          .forEach(notices::add);
       readiness.services().stream().flatMap(Notice::ofFailedTakeover).forEach(notices::add);
     }
     return notices;
@@ -75,7 +78,8 @@ record Notice(
       return Stream.empty();
     }
     return Stream.ofNullable(takeover.sentence())
-        .map(text -> new Notice("takeover " + service.name(), FAILOVER, text, service.name(), null));
+        .map(
+            text -> new Notice("takeover " + service.name(), FAILOVER, text, service.name(), null));
   }
 
   void write(JsonObjectWriter json) throws IOException {

@@ -57,7 +57,9 @@ record ServiceRow(
     } else if (service.has("orphan")) {
       return "removed";
     }
-    return service.selfAndDescendants().anyMatch(part -> part.has("unmanaged")) ? "unmanaged" : null;
+    return service.selfAndDescendants().anyMatch(part -> part.has("unmanaged"))
+        ? "unmanaged"
+        : null;
   }
 
   private static Stream<String> nodesOf(Resource service) {

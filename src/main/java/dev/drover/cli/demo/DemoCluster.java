@@ -165,8 +165,7 @@ public final class DemoCluster implements AutoCloseable {
     prompt.addCommand("fix-fencing", unused -> setFencingWorks(true));
     prompt.addCommand(
         "console",
-        unused ->
-            terminal.print(DemoPrompt.describeConsole(commandRunner.startConsole())));
+        unused -> terminal.print(DemoPrompt.describeConsole(commandRunner.startConsole())));
     prompt.addCommand("help", unused -> terminal.print(DemoPrompt.help()));
     prompt.run();
   }

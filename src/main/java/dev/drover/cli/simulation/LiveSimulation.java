@@ -54,8 +54,8 @@ public final class LiveSimulation {
   }
 
   /**
-   * Tries faults as {@code drover explore} does, but writes no scenarios. The times in its reasons count
-   * from the start of the simulation, so that nobody takes them for those of real events.
+   * Tries faults as {@code drover explore} does, but writes no scenarios. The times in its reasons
+   * count from the start of the simulation, so that nobody takes them for those of real events.
    *
    * @param isSelected selects faults by any of their titles
    */

@@ -76,7 +76,9 @@ public record ServiceChange(String service, Instant at) {
     private void add(Map<String, Instant> times, String resource, long millis) {
       Instant time = Instant.ofEpochSecond(memory.clockLag().toPresentClock(millis) / 1000);
       times.merge(
-          InstanceName.primitiveOf(resource), time, (one, other) -> one.isAfter(other) ? one : other);
+          InstanceName.primitiveOf(resource),
+          time,
+          (one, other) -> one.isAfter(other) ? one : other);
     }
 
     Optional<Instant> findLastChange(ResourceAssessment service) {

@@ -10,7 +10,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The console adds {@code --site} to each command that it suggests, except {@code drover rules}. */
+/**
+ * The console adds {@code --site} to each command that it suggests, except {@code drover rules}.
+ */
 class ConsoleCommandsTest {
   /** Returns the commands of all remedies, without {@code drover} and without arguments. */
   static Stream<String> commands() {

@@ -91,8 +91,7 @@ abstract class FiveServiceCluster {
   void repairFencing() throws IOException {
     Files.delete(folder.resolve("power/broken"));
     for (String service : SERVICES) {
-      cluster.waitUntil(
-          service + " runs", () -> rowOf(service).state() == ServiceState.RUNNING);
+      cluster.waitUntil(service + " runs", () -> rowOf(service).state() == ServiceState.RUNNING);
     }
   }
 }

@@ -27,7 +27,8 @@ class NoticeTest {
   void problemsPrecedeRisksThatTheRowsDoNotShow() {
     Problem stopped = new Problem("resource-stopped", "error", "web", "web does not run.", null);
     Risk down = new Risk("resource-stopped", List.of("web"), "web is down already.", null, null);
-    Readiness readiness = new Readiness("not-ready", "", null, List.of(NO_FENCING, down), List.of());
+    Readiness readiness =
+        new Readiness("not-ready", "", null, List.of(NO_FENCING, down), List.of());
     assertThat(linesOf(List.of(stopped), readiness))
         .containsExactly("Error: web does not run.", "Failover: db would stay down. Repair it.");
   }

@@ -180,13 +180,16 @@ class OverviewPageTest extends FiveServiceCluster {
     assertThat(page.waitFor("nav", "Overview")).doesNotContain("What if");
     assertThat(callCommon("timeText('2001-02-03T04:05:06.789Z')"))
         .isEqualTo("2001-02-03 04:05:06Z");
-    assertThat(callCommon("withSite(`drover why 'a && drover b' && ssh a drover status && drover rules show a && drover status`)"))
+    assertThat(
+            callCommon(
+                "withSite(`drover why 'a && drover b' && ssh a drover status && drover rules show a && drover status`)"))
         .isEqualTo(
             "drover why 'a && drover b'%1$s && ssh a drover status && drover rules show a && drover status%1$s"
                 .formatted(SITE_OPTION));
   }
 
   private String callCommon(String call) throws IOException {
-    return page.browser().evaluate("import('./common.js').then((common) => common.%s)".formatted(call));
+    return page.browser()
+        .evaluate("import('./common.js').then((common) => common.%s)".formatted(call));
   }
 }

@@ -36,7 +36,8 @@ final class UninterruptedAccess implements ClusterAccess {
       public CommandResponse send(String verb, Map<String, String> arguments, Duration timeout)
           throws IOException {
         try {
-          return Await.response(thread.submit(() -> channel.send(verb, arguments, timeout)), timeout);
+          return Await.response(
+              thread.submit(() -> channel.send(verb, arguments, timeout)), timeout);
         } catch (TimeoutException | RejectedExecutionException unanswered) {
           throw new IOException("the simulated daemons did not respond", unanswered);
         }

@@ -30,7 +30,8 @@ class ConsoleIT {
             new DemoProcess(Files.createDirectory(folder.toRealPath().resolve("demo")));
         ConsolePage page = new ConsolePage(folder)) {
       String site = demo.waitForRestOf("  drover status --site ");
-      String address = demo.waitForRestOf("To watch the cluster, open the web console in a browser: ");
+      String address =
+          demo.waitForRestOf("To watch the cluster, open the web console in a browser: ");
       page.browser().open(address, address);
       waitForValidatorOn("node1", page);
       page.screenshot("overview");
