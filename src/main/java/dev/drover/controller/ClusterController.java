@@ -1008,7 +1008,9 @@ public final class ClusterController implements ControlledCluster {
     current.set(MissedStarts.removeSettled(state(), transition));
     memoryRecorder.recordDestinations(decision);
     handovers.decisionMade(decision.decision(), now);
-    waitAnnouncer.decisionMade(decision.decision(), now);
+    if (dispatcher.reportsWaits()) {
+ waitAnnouncer.decisionMade(decision.decision(), now);
+}
     activeTransition = transition;
     latestTransition = transition;
     planning.planMade();

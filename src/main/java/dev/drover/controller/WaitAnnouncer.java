@@ -1,5 +1,8 @@
 package dev.drover.controller;
 
+import dev.drover.state.EventRetention;
+import java.util.stream.Collectors;
+import java.util.Set;
 import dev.drover.controller.dispatch.EventLine;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.TimedWaits.Wait;
@@ -24,17 +27,25 @@ final class WaitAnnouncer {
 
   private record NewWait(Wait timedWait, Decision decision, Instant since) {}
 
+  /** A wait stays the same if its end moves, or if a measured value in its reason changes. */
+  private record Identity(String resource, @Nullable String node, String patternOfReason) {
+    static Identity of(Wait wait) {
+      return new Identity(
+          wait.resource(), wait.node(), EventRetention.patternOf(String.valueOf(wait.reason())));
+    }
+  }
+
   private final List<NewWait> unannounced = new ArrayList<>();
-  private List<Wait> known = List.of();
+  private Set<Identity> known = Set.of();
 
   void decisionMade(Decision decision, Instant now) {
     List<Wait> waits = decision.executionPolicy().timedWaits().waits();
     for (Wait wait : waits) {
-      if (unannounced.size() < MAX_UNANNOUNCED && known.stream().noneMatch(wait::isContinuedBy)) {
+      if (unannounced.size() < MAX_UNANNOUNCED && !known.contains(Identity.of(wait))) {
         unannounced.add(new NewWait(wait, decision, now));
       }
     }
-    known = waits;
+    known = waits.stream().map(Identity::of).collect(Collectors.toSet());
   }
 
   /** Adds the events. No action may be waiting, because this takes a second decision. */

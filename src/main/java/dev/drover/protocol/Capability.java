@@ -33,7 +33,10 @@ public enum Capability {
   POLICY_REVISIONS(8),
 
   /** A member can load the classes of rules that the leader has compiled and tried. */
-  SHARED_TRIAL(8);
+  SHARED_TRIAL(8),
+
+  /** The node reads the journal of a unit. An older worker would not answer at all. */
+  JOURNAL(8);
 
   /** The oldest release whose nodes and commands are supported. */
   public static final String OLDEST_RELEASE = "0.7.0";

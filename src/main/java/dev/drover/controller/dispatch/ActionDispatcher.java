@@ -93,6 +93,11 @@ public interface ActionDispatcher {
     return false;
   }
 
+  /** Whether anybody reads the events about waits, each of which costs a second decision. */
+  default boolean reportsWaits() {
+    return false;
+  }
+
   /** Whether a node will report what became of the operations that are recorded as running. */
   default boolean receivesReportsFrom(String node) {
     return true;

@@ -805,6 +805,11 @@ public final class ActiveLeader
     stateListener.run();
   }
 
+  @Override
+  public boolean reportsWaits() {
+    return true;
+  }
+
   private EventLine withLastContact(EventLine line) {
     String node = line.fact().node();
     return node != null && line.fact().kind().followsSilence()

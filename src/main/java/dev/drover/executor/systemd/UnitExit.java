@@ -8,6 +8,11 @@ final class UnitExit {
   /** The values of {@code ExecMainCode} for a signal, without and with a core dump. */
   private static final Set<Long> SIGNAL_CODES = Set.of(2L, 3L);
 
+  private static final int SIGTERM = 15;
+
+  /** What a shell or Java exits with after that signal. */
+  private static final int EXIT_AFTER_SIGTERM = 128 + SIGTERM;
+
   /** The values of {@code Result} that the end of the process says by itself. */
   private static final Set<String> OBVIOUS_RESULTS =
       Set.of("", "success", "exit-code", "signal", "core-dump");
@@ -22,9 +27,16 @@ final class UnitExit {
     String result = service.text("Result");
     String cause = OBVIOUS_RESULTS.contains(result) ? "" : ", with the result `" + result + "`";
     return findFailedCommand(service, "ExecStartPre")
+        // systemd itself ends the main process after this command has failed.
+        .or(() -> findFailedCommand(service, "ExecStartPost").filter(end -> wasTerminated(service)))
         .or(() -> describeMainProcess(service))
         .or(() -> findFailedCommand(service, "ExecStartPost"))
         .map(end -> end + cause);
+  }
+
+  private static boolean wasTerminated(ServiceState service) {
+    boolean isSignal = SIGNAL_CODES.contains(service.number("ExecMainCode"));
+    return service.number("ExecMainStatus") == (isSignal ? SIGTERM : EXIT_AFTER_SIGTERM);
   }
 
   private static Optional<String> describeMainProcess(ServiceState service) {

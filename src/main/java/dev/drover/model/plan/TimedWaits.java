@@ -44,7 +44,7 @@ public record TimedWaits(
     public boolean isContinuedBy(Wait other) {
       return resource.equals(other.resource)
           && Objects.equals(node, other.node)
-          && reason.equals(other.reason);
+          && Objects.equals(reason, other.reason);
     }
 
     /**

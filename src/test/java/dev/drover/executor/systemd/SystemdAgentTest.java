@@ -288,6 +288,16 @@ class SystemdAgentTest {
   }
 
   @Test
+  void processThatSystemdEndsAfterAFailedCommandIsNotBlamed() {
+    systemd.addUnit("a.service", "failed failed");
+    systemd.defineService("simple", false, "serve", "").endService("exit-code", 143);
+    systemd.endCommand("ExecStartPost", "register", 3);
+
+    assertEquals(
+        "`ExecStartPost` of `a.service` ended with status 3", runTask("a", "monitor").reason());
+  }
+
+  @Test
   void failedDependencyIsNotBlamedOnAnEarlierExit() {
     systemd.addUnit("a.service", "failed failed").jobResult = "dependency";
     systemd.defineService("simple", false, "serve", "").endService("exit-code", 78);

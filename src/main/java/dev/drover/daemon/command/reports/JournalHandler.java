@@ -1,5 +1,7 @@
 package dev.drover.daemon.command.reports;
 
+import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.protocol.Capability;
 import dev.drover.analysis.diagnosis.FailedUnit;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.ReaderResponseMasking;
@@ -37,11 +39,13 @@ public final class JournalHandler {
 
   private final ClusterObserver observer;
   private final NodeSurvey survey;
+  private final NodeProtocolVersions versions;
   private final QueryThread queryThread;
   private final NodeContext context;
 
   public JournalHandler(
-      ClusterObserver observer, NodeSurvey survey, QueryThread queryThread, NodeContext context) {
+      ClusterObserver observer, NodeSurvey survey, NodeProtocolVersions versions, QueryThread queryThread, NodeContext context) {
+ this.versions = versions;
     this.observer = observer;
     this.survey = survey;
     this.queryThread = queryThread;
@@ -54,7 +58,7 @@ public final class JournalHandler {
         ArgumentBinding.read(ShowJournal.class, new CommandArguments(command.arguments()))
             .subject();
     UndecidedObservation observation = observer.observe();
-    List<String> reachable = survey.answeringNodes();
+    List<String> reachable = survey.answeringNodes().stream().filter(node -> !versions.hasReportedOlder(node, Capability.JOURNAL)).toList();
     Instant now = context.clock().instant();
     queryThread.compute(
         () -> findQuestions(subject, observation, reachable, now),
