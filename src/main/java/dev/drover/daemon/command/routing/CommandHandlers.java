@@ -152,7 +152,7 @@ final class CommandHandlers {
         new StoredConfiguration(context, replicatedState, appender, versions);
     status = new StatusReporter(dependencies, observer, queryThread);
     explanations = new ExplanationHandler(dependencies, observer, queryThread);
-    journals = new JournalHandler(observer, survey, dependencies.messaging().protocolVersions(), queryThread, context);
+    journals = new JournalHandler(observer, survey, versions, queryThread, context);
     PreviewThreads outageThreads = PreviewThreads.withSpare("outages", context);
     forecasts =
         new CommandForecasts(context, dependencies.readiness().reader(), stored, outageThreads);

@@ -155,14 +155,27 @@ class HistoryTimelineTest {
         .containsPattern("Downtime: web [3-9]\\d s\n");
   }
 
-  @Test
-  void waitOfARuleIsListedWithTheRuleAndItsReason() throws Exception {
+  private void failOverWithRule(String rule) throws Exception {
     start(2);
     Path policy = Files.createDirectories(folder.resolve("policy/5-act")).getParent();
     Files.writeString(policy.resolve("policy.yaml"), "");
-    Files.writeString(policy.resolve("5-act/wait.drl"), WAIT_RULE);
-    run("policy apply --force " + policy);
+    Files.writeString(policy.resolve("5-act/wait.drl"), rule);
+    run("policy apply --force --time-limit=0 " + policy);
     failOver();
+  }
+
+  @Test
+  void waitWithoutAReasonIsListedOnce() throws Exception {
+    failOverWithRule(WAIT_RULE.replace("\"the last fencing\"", "null"));
+
+    assertThat(run("history --timeline"))
+        .containsOnlyOnce("web: waits until")
+        .contains("start web n2");
+  }
+
+  @Test
+  void waitOfARuleIsListedWithTheRuleAndItsReason() throws Exception {
+    failOverWithRule(WAIT_RULE);
 
     assertThat(run("history --timeline"))
         .containsSubsequence(
