@@ -1009,8 +1009,8 @@ public final class ClusterController implements ControlledCluster {
     memoryRecorder.recordDestinations(decision);
     handovers.decisionMade(decision.decision(), now);
     if (dispatcher.reportsWaits()) {
- waitAnnouncer.decisionMade(decision.decision(), now);
-}
+      waitAnnouncer.decisionMade(decision.decision(), now);
+    }
     activeTransition = transition;
     latestTransition = transition;
     planning.planMade();

@@ -1,17 +1,17 @@
 package dev.drover.controller;
 
-import dev.drover.state.EventRetention;
-import java.util.stream.Collectors;
-import java.util.Set;
 import dev.drover.controller.dispatch.EventLine;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.TimedWaits.Wait;
 import dev.drover.state.EventFact;
 import dev.drover.state.EventFact.Kind;
+import dev.drover.state.EventRetention;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,5 @@
 package dev.drover.daemon.command.reports;
 
-import dev.drover.daemon.messaging.NodeProtocolVersions;
-import dev.drover.protocol.Capability;
 import dev.drover.analysis.diagnosis.FailedUnit;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.ReaderResponseMasking;
@@ -10,11 +8,13 @@ import dev.drover.daemon.command.surveys.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.command.surveys.NodeSurvey;
 import dev.drover.daemon.command.surveys.NodeSurvey.Question;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.executor.systemd.UnitJournal;
 import dev.drover.format.PrintableText;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ArgumentBinding;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.CommandArguments;
@@ -44,8 +44,12 @@ public final class JournalHandler {
   private final NodeContext context;
 
   public JournalHandler(
-      ClusterObserver observer, NodeSurvey survey, NodeProtocolVersions versions, QueryThread queryThread, NodeContext context) {
- this.versions = versions;
+      ClusterObserver observer,
+      NodeSurvey survey,
+      NodeProtocolVersions versions,
+      QueryThread queryThread,
+      NodeContext context) {
+    this.versions = versions;
     this.observer = observer;
     this.survey = survey;
     this.queryThread = queryThread;
@@ -58,7 +62,10 @@ public final class JournalHandler {
         ArgumentBinding.read(ShowJournal.class, new CommandArguments(command.arguments()))
             .subject();
     UndecidedObservation observation = observer.observe();
-    List<String> reachable = survey.answeringNodes().stream().filter(node -> !versions.hasReportedOlder(node, Capability.JOURNAL)).toList();
+    List<String> reachable =
+        survey.answeringNodes().stream()
+            .filter(node -> !versions.hasReportedOlder(node, Capability.JOURNAL))
+            .toList();
     Instant now = context.clock().instant();
     queryThread.compute(
         () -> findQuestions(subject, observation, reachable, now),
