@@ -40,6 +40,8 @@ class OptionNamesTest {
           "model/status/ResourceHistory.java",
           // the demo shows people which line to edit
           "cli/demo/DemoFolder.java",
+          // a field in the JSON of the status has the option's name
+          "cli/console/ServiceStateFinder.java",
           // metrics show them under the names of Pacemaker's exporter
           "daemon/metrics/ClusterMetrics.java",
           // metrics show the thresholds, and a forecast is outdated when one is reached
