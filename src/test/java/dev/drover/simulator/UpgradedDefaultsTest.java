@@ -215,9 +215,12 @@ class UpgradedDefaultsTest {
    */
   private static void assertUndisturbed(Scenario scenario) {
     int steps = scenario.steps().size();
-    Run without = new Run(scenario, steps);
-    if (without.idle().isEmpty() && !without.hasMemberWithoutClients()) {
-      assertThat(new Run(scenario, steps).upgrade().idle()).isEmpty();
+    List<String> disturbances = new Run(scenario, steps).upgrade().idle();
+    if (!disturbances.isEmpty()) {
+      Run without = new Run(scenario, steps);
+      assertThat(without.idle().isEmpty() && !without.hasMemberWithoutClients())
+          .as("only the upgrade causes %s", disturbances)
+          .isFalse();
     }
   }
 }
