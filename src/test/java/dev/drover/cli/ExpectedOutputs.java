@@ -146,7 +146,10 @@ final class ExpectedOutputs {
       return "add to ExpectedOutputs what the examples of `" + name + "` print, such as\n" + result;
     }
     // The file of the examples has an ungranted ticket, and a node without a fencing device.
-    boolean mayFail = name.equals("explore") && (result.contains("Even without a fault") || result.contains("did not serve before the first fault"));
+    boolean mayFail =
+        name.equals("explore")
+            && (result.contains("Even without a fault")
+                || result.contains("did not serve before the first fault"));
     String exitCode = mayFail ? "1\n" : "0\n";
     boolean isAsExpected =
         expected.isEmpty()

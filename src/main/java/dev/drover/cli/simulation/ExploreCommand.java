@@ -250,7 +250,7 @@ public final class ExploreCommand implements Callable<Integer>, Watchable {
       throws IOException, InputException {
     PrintWriter err = spec.commandLine().getErr();
     if (rulesFolder == null
- && former.start().equals(present.start())
+        && former.start().equals(present.start())
         && former.rules().engine().isPackaged()
         && present.rules().engine().isPackaged()) {
       Diagnostics.warning(
