@@ -29,7 +29,7 @@
     <drools.version>10.2.0</drools.version>
     <jackson.version>2.23.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
-    <!-- The tests use the quick compiler, as the daemon does. Its default code cache of 48 MB fills up
+    <!-- Single tests and real daemons use the quick compiler, as the daemon does. Its code cache of 48 MB fills up
          within minutes, and all later tests would then be interpreted. Decisions are quicker with the parallel
          collector and huge pages. A full collection would cost the daemons of tests their leader, so the spaces
          begin large, and System.gc() does nothing. Survivors are copied only twice, which shortens the other pauses.
@@ -40,7 +40,10 @@
       -Djdk.attach.allowAttachSelf</argLine>
     <!-- `-Dgroups=NAME` runs one of these levels instead; see `TestLevel`. -->
     <groups>!(lint | real | sweeps | slow | systemd | containers | lab)</groups>
-    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <test.quickCompiler>-XX:TieredStopAtLevel=1</test.quickCompiler>
+    <!-- Minutes of the same code repay the optimizing compiler, if it inlines little. -->
+    <test.optimizingCompiler>-XX:FreqInlineSize=70 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=600</test.optimizingCompiler>
+    <test.compiler>${test.quickCompiler}</test.compiler>
     <test.threads>3</test.threads>
     <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
     <test.results>${project.build.directory}/test-results/${maven.build.timestamp}.jsonl</test.results>
@@ -645,6 +648,17 @@
 
   <profiles>
     <profile>
+      <id>default-level</id>
+      <activation>
+        <property>
+          <name>!groups</name>
+        </property>
+      </activation>
+      <properties>
+        <test.compiler>${test.optimizingCompiler}</test.compiler>
+      </properties>
+    </profile>
+    <profile>
       <!-- `-Ddrover.exhaustive` runs all levels of each commit, with complete sweeps. -->
       <id>exhaustive</id>
       <activation>
@@ -654,11 +668,11 @@
       </activation>
       <properties>
         <groups>!(slow | systemd | containers | lab)</groups>
+        <test.compiler>${test.quickCompiler}</test.compiler>
         <test.threads>5</test.threads>
       </properties>
     </profile>
     <profile>
-      <!-- Sweeps repeat the same code for minutes, which repays the optimizing compiler if it inlines little. -->
       <id>sweeps</id>
       <activation>
         <property>
@@ -667,7 +681,7 @@
         </property>
       </activation>
       <properties>
-        <test.compiler>-XX:FreqInlineSize=70 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=600</test.compiler>
+        <test.compiler>${test.optimizingCompiler}</test.compiler>
         <test.threads>2</test.threads>
       </properties>
     </profile>
@@ -687,6 +701,9 @@
           <name>test</name>
         </property>
       </activation>
+      <properties>
+        <test.compiler>${test.quickCompiler}</test.compiler>
+      </properties>
       <build>
         <plugins>
           <plugin>
