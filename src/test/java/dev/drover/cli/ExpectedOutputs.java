@@ -50,7 +50,7 @@ final class ExpectedOutputs {
       explain: is a finding
       explore: violation in | : no difference in
       stonith confirm: done
-      history: by node
+      history: by node | Downtime
       inspect facts: of the type Active
       inspect rule: Decision
       policy diff: would change
