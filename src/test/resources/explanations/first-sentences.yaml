@@ -173,7 +173,7 @@ steps:
   - when: [fails: {resource: pg, operation: promote, on: n2, code: 1, times: always}, resource-options: {resource: db, values: {migration-threshold: 1}}, standby: n1]
 ---
 scenario: fencing-device-was-disabled
-# why web: web does not run yet: no fencing device can fence n1 (pdu is disabled by target-role=Stopped), which has to be fenced first.
+# why web: web may still run: no fencing device can fence n1 (pdu is disabled by target-role=Stopped), which has to be fenced first.
 cluster:
   options: {fencing-max-attempts: 2}
   nodes: [n1, n2]
@@ -367,8 +367,8 @@ steps:
   - when: []
 ---
 scenario: promotion-waits-for-fencing
-# why db: db is not promoted yet: n1 has to be fenced first, because it does not answer, but 2 attempts with pdu have failed.
-# why vip: vip does not run yet: n1 has to be fenced first, because it does not answer, but 2 attempts with pdu have failed.
+# why db: db may still be promoted: n1 has to be fenced first, because it does not answer, but 2 attempts with pdu have failed.
+# why vip: vip may still run: n1 has to be fenced first, because it does not answer, but 2 attempts with pdu have failed.
 cluster:
   options: {fencing-max-attempts: 2}
   nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
@@ -422,7 +422,7 @@ steps:
   - when: [fence-device-fails: pdu, fails: {resource: web, operation: stop, on: n1, times: always}, fails: {resource: web, operation: monitor, on: n1}]
 ---
 scenario: device-lists-other-names
-# why web: web does not run yet: no fencing device can fence n1 (`pcmk_host_list` of pdu lists only host1 and host2), which has to be fenced first.
+# why web: web may still run: no fencing device can fence n1 (`pcmk_host_list` of pdu lists only host1 and host2), which has to be fenced first.
 cluster:
   options: {fencing-max-attempts: 2}
   nodes: [n1, n2]

@@ -1,5 +1,5 @@
 # A resource is cleaned up while its removal is not committed yet.
-seed 4600046, members 3, workers 2, fencing-off, network-check, snapshots, power-check, remote-node, reconnect-interval, guest-node, live-migration, spare-machines
+seed 4600050, members 3, workers 2, fencing-off, network-check, snapshots, power-check, remote-node, reconnect-interval, guest-node, live-migration, spare-machines
 25s configure-for-good n1 base
 60s on daemon-start fade-link leader 0 for 215s
 60s on fault hang-disk subject all for 215s

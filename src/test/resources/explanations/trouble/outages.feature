@@ -1,20 +1,20 @@
 Feature: Services are down, sick or unknown, or the cluster waits
 
-  # why web: web does not run yet: n1 has to be fenced first, because it does not answer, but 10 attempts with power have failed.
+  # why web: web may still run: n1 has to be fenced first, because it does not answer, but 10 attempts with power have failed.
   Scenario: Fencing fails
     Given the cluster in "three.yaml"
     When 20 seconds pass
     And fencing device "power" fails
     And node "n1" loses power
 
-  # why address: address does not run yet: n1 has to be fenced first, because it does not answer, but 10 attempts with power have failed.
+  # why address: address may still run: n1 has to be fenced first, because it does not answer, but 10 attempts with power have failed.
   Scenario: Fencing fails, and a dependent waits
     Given the cluster in "three.yaml"
     When 20 seconds pass
     And fencing device "power" fails
     And node "n1" loses power
 
-  # why web: web does not run yet: n1 has to be fenced first, because it does not answer, but 10 attempts with power have failed.
+  # why web: web may still run: n1 has to be fenced first, because it does not answer, but 10 attempts with power have failed.
   Scenario: Fencing fails in a pair
     Given the cluster in "pair.yaml"
     When 20 seconds pass
@@ -35,7 +35,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And the cluster enters maintenance mode
     And node "n1" loses power
 
-  # why db-clone: db-clone is not promoted: n1 has to be fenced, because it does not answer, but is not fenced: the cluster is in maintenance (maintenance-mode=true).
+  # why db-clone: db-clone may still be promoted: n1 has to be fenced, because it does not answer, but is not fenced: the cluster is in maintenance (maintenance-mode=true).
   Scenario: The node of a primary is lost in maintenance
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -45,7 +45,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     When the cluster enters maintenance mode
     And node "n1" loses power
 
-  # why db-clone: db-clone is not promoted yet: n1 has to be fenced first, because it does not answer, but 10 attempts with power have failed.
+  # why db-clone: db-clone may still be promoted: n1 has to be fenced first, because it does not answer, but 10 attempts with power have failed.
   Scenario: The node of a primary cannot be fenced
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -327,3 +327,21 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And the chain halts
     And node "node1" loses power
     And 5 minutes pass
+
+  # why web: web is in an unknown state: n1 has to be fenced, because it does not answer, but 10 attempts with power have failed, and n2 and n3 are in standby.
+  Scenario: Fencing fails, and no other node could take over
+    Given the cluster in "three.yaml"
+    When 20 seconds pass
+    And node "n2" goes into standby
+    And node "n3" goes into standby
+    And fencing device "power" fails
+    And node "n1" loses power
+
+  # why web: web does not run: it ran on several nodes at once, and stays stopped until a cleanup (multiple-active=stop_only).
+  Scenario: A second copy has stopped both
+    Given the cluster in "three.yaml"
+    When option "multiple-active" of resource "web" is set to "stop_only"
+    And option "x-drover-refuse-foreign-starts" of resource "web" is set to "false"
+    And 20 seconds pass
+    And an operator starts "web" manually on "n2"
+    And 1 minute passes

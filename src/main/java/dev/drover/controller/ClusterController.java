@@ -721,9 +721,11 @@ public final class ClusterController implements ControlledCluster {
       Instant now) {
     OperationResult result = defaultMonitors.judge(operation, reported);
     listener.operationFinished(assignment, result);
-    current.addEvent(
+    EventLine event =
         EventLine.operationFinished(operation, result, assignment.token())
-            .with(EventFacts.ofResult(operation, result, times)));
+            .with(EventFacts.ofResult(operation, result, times));
+    // An awaited result is on time, even if the clock of its node is slow.
+    current.addEvent(pending == null ? event.withEndIfLate(now) : event);
     current.edit(status -> {
       // A superseded operation has no result of its own; the one that supersedes it has one.
       if (result.status() != OperationResult.CANCELLED) {

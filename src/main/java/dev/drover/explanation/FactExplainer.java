@@ -46,9 +46,12 @@ import dev.drover.model.fact.Stays;
 import dev.drover.model.fact.TargetRole;
 import dev.drover.model.fact.TicketUnusable;
 import dev.drover.model.fact.TotalFailCount;
+import dev.drover.model.fact.TrueSince;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
 import dev.drover.model.plan.SubjectExplanation;
+import dev.drover.model.problem.RemedyKind;
+import dev.drover.model.status.DoubleRuns;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
@@ -301,6 +304,10 @@ final class FactExplainer {
       reason = Condition.HELD_WITHOUT_FENCING;
     } else if (fact instanceof Quorum quorum && !quorum.held()) {
       reason = Condition.NO_QUORUM;
+    } else if (fact instanceof TrueSince since && DoubleRuns.isDoubleRun(since)) {
+      reason =
+          Condition.RAN_TWICE.advising(
+              RemedyKind.REPAIR_AND_CLEAN_UP.of(InstanceName.primitiveOf(since.subject())));
     } else if (fact instanceof LockedToNode lock) {
       reason = Topic.RESERVED_FOR.of(context.nodeName(lock.node()));
     } else if (fact instanceof NodeHealth health && health.score().isNegative()) {

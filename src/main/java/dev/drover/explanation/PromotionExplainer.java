@@ -92,7 +92,7 @@ final class PromotionExplainer {
       return Optional.empty();
     }
     StopReason missing = explainMissing(clone, new HashSet<>());
-    State state = missing.isStarting() ? State.NOT_PROMOTED_YET : State.NOT_PROMOTED;
+    State state = findStateWithoutPrimary(clone, missing);
     Answer answer = Answer.of(context.outermost(clone).id(), state, List.of(), missing.reason());
     return Optional.of(
         new StoppedResource(
@@ -100,7 +100,16 @@ final class PromotionExplainer {
             answer.subject(),
             Sentences.reasonOf(answer, context.style),
             missing.isStarting(),
-            true));
+            true,
+            answer.isUncertain()));
+  }
+
+  /** Returns the state of a clone that is promoted on no online node. */
+  private State findStateWithoutPrimary(ResourceAssessment clone, StopReason missing) {
+    if (clone.primitives().anyMatch(each -> each.roles().containsValue(Role.PROMOTED))) {
+      return State.MAY_STILL_BE_PROMOTED;
+    }
+    return missing.isStarting() ? State.NOT_PROMOTED_YET : State.NOT_PROMOTED;
   }
 
   private int promotedMax(ResourceAssessment clone) {
@@ -165,7 +174,7 @@ final class PromotionExplainer {
 
     State state;
     if (current.isEmpty()) {
-      state = missing.isStarting() ? State.NOT_PROMOTED_YET : State.NOT_PROMOTED;
+      state = findStateWithoutPrimary(clone, missing);
     } else {
       state = isDemoted(clone) ? State.BEING_DEMOTED : State.HAS_TO_BE_DEMOTED;
     }

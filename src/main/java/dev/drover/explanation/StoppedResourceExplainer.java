@@ -157,17 +157,30 @@ final class StoppedResourceExplainer {
   Answer answer(ResourceAssessment primitive) {
     StopReason stopped = explain(primitive);
     String subject = context.hasActiveInstance(primitive) ? primitive.id() : primitive.baseName();
+    Optional<NodeAssessment> toBeFenced =
+        findLostNodes(primitive).filter(node -> isRecovered(primitive, node)).findFirst();
     if (stopped.isStarting()) {
-      return new Answer(subject, State.STARTING, List.of(), stopped.reason(), false);
+      State state = toBeFenced.isPresent() ? State.MAY_STILL_RUN : State.STARTING;
+      return new Answer(subject, state, List.of(), stopped.reason(), false);
     }
     boolean mayStillRun =
         (stopped.reason().bare() instanceof Via via && via.link() == Link.MAY_STILL_RUN)
             || (stopped.reason().bare() instanceof Reason.About about
                 && about.topic() == Topic.LEFT_RUNNING);
     Optional<Reason> unknown =
-        mayStillRun ? Optional.of(stopped.reason()) : addUnfencedNode(primitive, stopped.reason());
+        mayStillRun
+            ? Optional.of(stopped.reason())
+            : toBeFenced
+                .map(node -> addFencing(primitive, node, stopped.reason()))
+                .or(() -> addUnfencedNode(primitive, stopped.reason()));
     State state = unknown.isPresent() ? State.UNKNOWN : State.STOPPED;
     return new Answer(subject, state, List.of(), unknown.orElse(stopped.reason()), true);
+  }
+
+  private Reason addFencing(ResourceAssessment primitive, NodeAssessment lost, Reason obstacles) {
+    return obstacles.find(Reason.NeedsFencing.class).isPresent()
+        ? obstacles
+        : new Pair(explainLostNode(primitive, lost).reason(), Joint.ASIDE, obstacles);
   }
 
   /** Without fencing, the rules assume that a lost node runs nothing. Nobody has confirmed that. */
@@ -194,7 +207,7 @@ final class StoppedResourceExplainer {
         Sentences.reasonOf(answer, context.style),
         !answer.needsChange(),
         false,
-        answer.state() == State.UNKNOWN);
+        answer.isUncertain());
   }
 
   /** Returns the reason why a primitive does not run, and other ones that are true as well. */
@@ -255,12 +268,16 @@ final class StoppedResourceExplainer {
    * after the fencing of that node either, there is another reason.
    */
   private Optional<StopReason> findLostNode(ResourceAssessment primitive) {
-    return context.decision.assessment().nodes().stream()
-        .filter(node -> !node.online() && primitive.activeOn().contains(node.name()))
+    return findLostNodes(primitive)
         .filter(
             node -> !isRecovered(primitive, node) || context.placedNode(primitive.id()).isPresent())
         .findFirst()
         .map(node -> explainLostNode(primitive, node));
+  }
+
+  private Stream<NodeAssessment> findLostNodes(ResourceAssessment primitive) {
+    return context.decision.assessment().nodes().stream()
+        .filter(node -> !node.online() && primitive.activeOn().contains(node.name()));
   }
 
   /** Returns whether a lost node is fenced, or is a guest node whose container is stopped. */

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param present the state after the last event
  * @param silentSince the last contact with each node that counts as online but does not answer; 0
  *     if it is unknown
+ * @param alone null unless the member decides for itself, for lack of a leader
  */
 public record ClusterActivity(
     String cluster,
@@ -28,11 +29,13 @@ public record ClusterActivity(
     List<Event> events,
     List<Service> services,
     Checkpoint present,
-    Map<String, Long> silentSince) {
+    Map<String, Long> silentSince,
+    @Nullable Alone alone) {
   /** Sorts the answers of members so that the one that knows most comes last. */
   public static final Comparator<ClusterActivity> BY_KNOWLEDGE =
       Comparator.comparing(ClusterActivity::hasLeader)
-          .thenComparingLong(ClusterActivity::lastIndex);
+          .thenComparingLong(ClusterActivity::lastIndex)
+          .thenComparing(activity -> activity.alone != null);
 
   /**
    * An event.
@@ -60,6 +63,13 @@ public record ClusterActivity(
    */
   public record Service(String name, String group) {}
 
+  /**
+   * A member that knows what its own node does without a leader. No log has that yet.
+   *
+   * @param eventCount how many events at the end are its own
+   */
+  public record Alone(String node, int eventCount) {}
+
   /** Returns the log index of the last event; 0 if there is none. */
   public long lastIndex() {
     return events.isEmpty() ? 0 : events.get(events.size() - 1).index;
@@ -83,6 +93,7 @@ public record ClusterActivity(
   }
 
   private ClusterActivity with(List<Event> newEvents) {
-    return new ClusterActivity(cluster, time, hasLeader, newEvents, services, present, silentSince);
+    return new ClusterActivity(
+        cluster, time, hasLeader, newEvents, services, present, silentSince, alone);
   }
 }

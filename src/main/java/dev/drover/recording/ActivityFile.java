@@ -48,7 +48,7 @@ public final class ActivityFile {
     }
     long end = events.get(events.size() - 1).time();
     return new ClusterActivity(
-        "", end, true, events, List.of(), new Checkpoint(List.of()), Map.of());
+        "", end, true, events, List.of(), new Checkpoint(List.of()), Map.of(), null);
   }
 
   private static List<Event> readText(Path file) throws IOException, InputException {

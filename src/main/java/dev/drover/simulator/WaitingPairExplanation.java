@@ -138,7 +138,8 @@ public final class WaitingPairExplanation implements DecisionExplanation {
             obstacle.describeWait(partner),
             false,
             stopped.lacksPromotion(),
-            !stopped.lacksPromotion() && ranOnPartner(stopped.resource()))
+            stopped.mayStillRun()
+                || (!stopped.lacksPromotion() && ranOnPartner(stopped.resource())))
         : stopped;
   }
 

@@ -49,7 +49,7 @@ public record EventFact(
     REJOINED,
     DAEMON_STARTED,
     BOOTED,
-    /** A service may not start yet, or may not run on a node for some time. */
+    /** A service may not start yet or may not run on a node, or the cluster has no leader. */
     WAIT;
 
     /** Returns whether the node may have been silent before such an event. */

@@ -301,7 +301,7 @@ class DecisionExplanationTest {
         .then("fence-device-fails: power", "loses-power: n1")
         .assertWhy(
             "web",
-            "web does not run yet: n1 has to be fenced first, because it does not answer, but 2 attempts with power have failed.");
+            "web may still run: n1 has to be fenced first, because it does not answer, but 2 attempts with power have failed.");
   }
 
   @Test
@@ -313,7 +313,7 @@ class DecisionExplanationTest {
         .then("fence-device-fails: power", "loses-power: n1")
         .assertWhy(
             "web",
-            "web does not run: n1 has to be fenced, because it does not answer, but 2 attempts with power have failed, and n2 is in standby.");
+            "web is in an unknown state: n1 has to be fenced, because it does not answer, but 2 attempts with power have failed, and n2 is in standby.");
   }
 
   @Test

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Gives the rules of {@code 9-diagnose} some facts, and compares all problems and remedies. */
 class DiagnosisRulesTest {
-  private static final Object STOP = new ObservedStop("web", "it is banned", false, false);
+  private static final Object STOP = new ObservedStop("web", "it is banned", false, false, false);
   private static final Object FENCING = new ObservedFencing("a", "it is lost", null);
   private static final Object SICK = new ObservedCheckFailure("web", "a", "a", "noon");
   private static final Object OTHER_SIGNER = new ObservedOtherSigner("web", "a", "noon");
@@ -128,9 +128,11 @@ class DiagnosisRulesTest {
         finds(
             "resource-not-promoted ASK_WHY",
             web("wanted active promotable"),
-            new ObservedStop("web", "no score", false, true)),
+            new ObservedStop("web", "no score", false, true, false)),
         finds(
-            "", web("wanted active promotable"), new ObservedStop("web", "it is next", true, true)),
+            "",
+            web("wanted active promotable"),
+            new ObservedStop("web", "it is next", true, true, false)),
         finds(
             "start-waiting READ_LOG", web("wanted starting"), waitFor(ObservedWait.Awaited.PROBE)),
         finds("start-waiting NONE", web("wanted starting"), waitFor(ObservedWait.Awaited.GUEST)),

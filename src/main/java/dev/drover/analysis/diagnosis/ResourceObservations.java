@@ -53,7 +53,8 @@ final class ResourceObservations {
               InstanceName.primitiveOf(stopped.name()),
               stopped.reason(),
               stopped.isStarting(),
-              stopped.lacksPromotion()));
+              stopped.lacksPromotion(),
+              stopped.mayStillRun()));
     }
     addWaits();
     observation.state().configuration().locations().forEach(this::addMove);

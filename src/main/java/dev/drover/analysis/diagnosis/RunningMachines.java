@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Corrects the advice to confirm that a node is off, if its machine is known to be on.
+ * Corrects the advice to power a node on, or to confirm that it is off, if its machine is known to
+ * be on.
  *
  * @param withDaemon the nodes whose daemons are reachable
  * @param withoutDaemon the answers of the other machines that are on, by node name
@@ -22,11 +23,15 @@ public record RunningMachines(Set<String> withDaemon, Map<String, MachineAnswer>
 
   private ClusterProblem correct(ClusterProblem problem) {
     Remedy remedy = problem.remedy();
+    String node = remedy.subject();
+    MachineAnswer answer = withoutDaemon.get(node);
+    if (remedy.kind() == RemedyKind.POWER_ON && answer != null) {
+      RemedyKind instead = answer.isPortOpen() ? RemedyKind.READ_LOG : RemedyKind.START_DAEMON;
+      return extend(problem, "Its machine is on", new Remedy(instead, node, "", remedy.next()));
+    }
     if (!remedy.kind().confirmsPowerOff()) {
       return problem;
     }
-    String node = remedy.subject();
-    MachineAnswer answer = withoutDaemon.get(node);
     if (answer != null) {
       RemedyKind instead =
           answer.isPortOpen() ? RemedyKind.EXAMINE_OR_POWER_OFF : RemedyKind.START_OR_POWER_OFF;

@@ -1,19 +1,24 @@
 package dev.drover.cli.simulation;
 
 import dev.drover.cli.common.Diagnostics;
+import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
 import dev.drover.format.SpellingSuggestion;
+import dev.drover.model.status.InstanceName;
 import dev.drover.protocol.ClusterActivity;
 import dev.drover.recording.RecordingList;
 import dev.drover.replay.ReplayedDecisions;
 import dev.drover.simulator.page.ClusterTimeline;
 import dev.drover.simulator.page.TimelineSelection;
-import dev.drover.state.Checkpoint;
+import dev.drover.state.EventFact;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
@@ -42,6 +47,7 @@ final class HistoryTimeline {
       // The decision of an action may be older than the period.
       RecordingList list = history.list(Instant.MIN);
       ClusterActivity activity = history.readActivity(list);
+      rejectUnknown(names, activity);
       ReplayedDecisions decisions = new ReplayedDecisions(history.source(), MAX_REPLAYS, asPage);
       decisions.begin(list.recordings());
       ClusterTimeline timeline = new ClusterTimeline(activity, selection, decisions);
@@ -55,20 +61,24 @@ final class HistoryTimeline {
             "only the last %d decisions were replayed for their reasons%nhint: select earlier ones with `--until`"
                 .formatted(MAX_REPLAYS));
       }
-      warnAboutUnknown(names, activity);
     }
   }
 
-  private void warnAboutUnknown(List<String> names, ClusterActivity activity) {
-    List<String> known =
-        Stream.concat(
-                activity.present().nodes().stream().map(Checkpoint.Node::name),
-                activity.services().stream().flatMap(each -> Stream.of(each.name(), each.group())))
-            .toList();
+  /** A timeline without events would look as if all had been well. */
+  private static void rejectUnknown(List<String> names, ClusterActivity activity) {
+    Set<String> known = new TreeSet<>();
+    activity.present().nodes().forEach(node -> known.add(node.name()));
+    activity.services().forEach(each -> known.addAll(List.of(each.name(), each.group())));
+    // Events also name what is no longer configured.
+    for (ClusterActivity.Event event : activity.events()) {
+      EventFact fact = Objects.requireNonNullElse(event.fact(), EventFact.NONE);
+      Stream.ofNullable(fact.node()).forEach(known::add);
+      Stream.ofNullable(fact.service()).map(InstanceName::primitiveOf).forEach(known::add);
+    }
     for (String name : names) {
       if (!known.isEmpty() && !known.contains(name)) {
-        warn(
-            "the cluster has no node or service `%s`%s"
+        throw new UsageException(
+            "found `%s`, expected the name of a service, or of a node that can run one%s"
                 .formatted(name, SpellingSuggestion.hintLine(name, known)));
       }
     }

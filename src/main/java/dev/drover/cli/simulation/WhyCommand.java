@@ -8,6 +8,7 @@ import dev.drover.cli.common.ObservedRules;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.common.TypedTime;
 import dev.drover.cli.watch.WatchOption;
 import dev.drover.cli.watch.Watchable;
 import dev.drover.daemon.rules.DecisionTimeLimit;
@@ -45,6 +46,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +81,7 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
   public static final String SUBJECT_LABEL = "RESOURCE|NODE";
 
   private static final int MAX_FILES_NAMED = 3;
+  private static final Duration MAX_UNMENTIONED_AGE = Duration.ofSeconds(10);
 
   @Parameters(
       index = "0",
@@ -213,15 +216,27 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
           until.stream()
               .filter(summary -> summary.subjects().contains(subject))
               .reduce((earlier, later) -> later)
+              .filter(summary -> !summary.equals(selected) || rulesFolder != null)
               .map(summary ->
                   summary.equals(selected)
                       ? "\nThis decision:\n" + HistoryReport.toText(summary)
                       : "\nThe last decision before it that changed %s, for `--at %s`:\n%s"
                           .formatted(subject, summary.id(), HistoryReport.toText(summary)))
               .orElse("");
-      explain(history.load(selected, rulesFolder), lastChange);
+      explain(history.load(selected, rulesFolder), lastChange + describeAge(selected, timeOrId));
     }
     return ExitCode.OK.number();
+  }
+
+  /** A decision without actions is not recorded, so the state may have changed since the last. */
+  private String describeAge(RecordingSummary decision, String timeOrId) {
+    return TypedTime.parse(timeOrId, Instant.now())
+        .map(asked -> Duration.between(decision.time(), asked.start()))
+        .filter(age -> age.compareTo(MAX_UNMENTIONED_AGE) > 0)
+        .map(age ->
+            "\nThis decision was made %d s before that time. `drover history --timeline` shows what has happened since.\n"
+                .formatted(age.toSeconds()))
+        .orElse("");
   }
 
   /** Explains a recorded decision. The appendix follows the text. */

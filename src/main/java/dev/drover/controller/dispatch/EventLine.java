@@ -15,6 +15,7 @@ import dev.drover.protocol.LeaderToken;
 import dev.drover.state.EventFact;
 import dev.drover.state.OperationHistoryWriter;
 import dev.drover.state.PlannedOperation;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -37,6 +38,8 @@ public record EventLine(
     @Nullable PlannedOperation requested,
     @Nullable String author,
     EventFact fact) {
+  private static final long LATE_MS = 10_000;
+
   /** Creates the line of an event other than the assignment of an operation. */
   public EventLine(String text, boolean isProblem, @Nullable LeaderToken decision) {
     this(text, isProblem, decision, null, null, EventFact.NONE);
@@ -51,6 +54,16 @@ public record EventLine(
   /** Returns the same line as that of an event which changes a node. */
   public EventLine about(String node, EventFact.Kind kind) {
     return with(EventFact.ofNode(kind, node));
+  }
+
+  /** Returns the same line with the time of an operation whose result is recorded much later. */
+  public EventLine withEndIfLate(Instant now) {
+    Long end = fact.to();
+    if (end == null || now.toEpochMilli() - end < LATE_MS) {
+      return this;
+    }
+    String late = "%s; it ended at %s".formatted(text, Instant.ofEpochMilli(end));
+    return new EventLine(late, isProblem, decision, requested, author, fact);
   }
 
   /** Creates the line of an event that belongs to no decision. */

@@ -38,6 +38,7 @@ import dev.drover.state.LogEntry;
 import dev.drover.state.StatusPatch;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -57,6 +58,7 @@ public final class LeadershipManager implements PausableLeadership {
   private final LeaderLossHandler leaderLossHandler;
   private final BooleanSupplier isClosed;
   private final EligibilityKeeper eligibility;
+  private final LeaderlessPeriod leaderlessPeriod = new LeaderlessPeriod();
   private @Nullable ActiveLeader activeLeader;
   private @Nullable String leader;
 
@@ -139,6 +141,7 @@ public final class LeadershipManager implements PausableLeadership {
     lastBarrier = CompletableFuture.completedFuture(null);
     failover.leaderElected();
     LostMember lostMember = failover.finish(term.epoch());
+    Optional<EventLine> wait = leaderlessPeriod.end(context.node(), context.clock().instant());
     leader = context.node();
     leaderInLog = null;
     leaderLossHandler.leadershipGained();
@@ -186,6 +189,8 @@ public final class LeadershipManager implements PausableLeadership {
     activeLeader = next;
     eligibility.leaderCreated(next);
 
+    // The survivor of a pair has waited for a fencing, which has its own event.
+    wait.filter(event -> lostMember == null).ifPresent(next::addEvent);
     if (isNewTakeover) {
       recordTakeover(next, lostMember, hasOvertaken);
     } else if (lostMember != null) {
@@ -337,6 +342,11 @@ public final class LeadershipManager implements PausableLeadership {
   }
 
   private void follow(@Nullable String name) {
+    if (name != null) {
+      leaderlessPeriod.leaderFound();
+    } else if (leader != null) {
+      leaderlessPeriod.leaderLost(context.clock().instant());
+    }
     leader = name;
     epochAndTerm = null;
     if (name != null) {

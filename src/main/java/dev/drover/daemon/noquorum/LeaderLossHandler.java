@@ -221,6 +221,13 @@ public final class LeaderLossHandler {
         .flatMap(local -> local.state().status().findNode(context.node()));
   }
 
+  /** Returns what this node has done since it lost its quorum; empty if that is not known. */
+  public Optional<List<LocalEvents.Entry>> ownEvents() {
+    return state instanceof FollowerState.WithoutQuorum alone
+        ? alone.controller().events().findAll()
+        : Optional.empty();
+  }
+
   private int replicationPort() {
     return context.site().member(context.node()).orElseThrow().replicationAddress().port();
   }

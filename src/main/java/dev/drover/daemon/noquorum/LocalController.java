@@ -51,6 +51,7 @@ public final class LocalController implements ActionDispatcher {
   private final NodeWorker nodeWorker;
   private final Consumer<String> rebootOrPowerOff;
   private final ClusterController controller;
+  private final LocalEvents events;
 
   private LeaderToken latestLeaderToken;
 
@@ -68,6 +69,7 @@ public final class LocalController implements ActionDispatcher {
     this.context = context;
     this.nodeWorker = nodeWorker;
     this.rebootOrPowerOff = rebootOrPowerOff;
+    this.events = new LocalEvents(context.node());
     this.latestLeaderToken = nodeWorker.latestLeaderToken();
     this.controller =
         new ClusterController(
@@ -280,6 +282,7 @@ public final class LocalController implements ActionDispatcher {
   @Override
   public void replicate(ClusterState state, List<EventLine> eventLines) {
     eventLines.forEach(context.logger()::log);
+    eventLines.forEach(line -> events.add(line, context.clock().instant()));
   }
 
   @Override
@@ -298,6 +301,10 @@ public final class LocalController implements ActionDispatcher {
   /** Whether the rules want this node fenced, as after a failed stop. */
   boolean needsFencing() {
     return needsFencing;
+  }
+
+  LocalEvents events() {
+    return events;
   }
 
   /** Returns the known state, with the results of what was done here. */

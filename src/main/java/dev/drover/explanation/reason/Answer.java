@@ -27,12 +27,16 @@ public record Answer(
     STOPPED,
     /** It may still run on a node that is lost. */
     UNKNOWN,
+    /** It starts after the fencing of a lost node, on which it was running. */
+    MAY_STILL_RUN,
     STARTING,
     PROMOTED,
     BEING_PROMOTED,
     UNPROMOTED,
     NOT_PROMOTED,
     NOT_PROMOTED_YET,
+    /** It was promoted on a node that is lost, and is not fenced yet. */
+    MAY_STILL_BE_PROMOTED,
     BEING_DEMOTED,
     HAS_TO_BE_DEMOTED,
     /** The subject is a node, and the reason is the whole sentence. */
@@ -44,9 +48,16 @@ public record Answer(
     return new Answer(subject, state, List.of(nodes), reason, false);
   }
 
+  /** Returns whether the subject may have its role on a node that is lost. */
+  public boolean isUncertain() {
+    return state == State.UNKNOWN
+        || state == State.MAY_STILL_RUN
+        || state == State.MAY_STILL_BE_PROMOTED;
+  }
+
   /** Returns that the subject does not run, even if its state is unknown, for another reason. */
   public Answer stoppedBecause(Reason other) {
-    State known = state == State.UNKNOWN ? State.STOPPED : state;
+    State known = isUncertain() ? State.STOPPED : state;
     return new Answer(subject, known, names, other, needsChange);
   }
 

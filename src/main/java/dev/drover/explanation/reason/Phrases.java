@@ -35,12 +35,14 @@ final class Phrases {
       case HAS_TO_STOP -> "has to stop on %s";
       case STOPPED -> "does not run";
       case UNKNOWN -> "is in an unknown state";
+      case MAY_STILL_RUN -> "may still run";
       case STARTING -> "does not run yet";
       case PROMOTED -> "is promoted on %s";
       case BEING_PROMOTED -> "is being promoted on %s";
       case UNPROMOTED -> "runs unpromoted on %s";
       case NOT_PROMOTED -> "is not promoted";
       case NOT_PROMOTED_YET -> "is not promoted yet";
+      case MAY_STILL_BE_PROMOTED -> "may still be promoted";
       case BEING_DEMOTED -> "is being demoted on %s";
       case HAS_TO_BE_DEMOTED -> "has to be demoted on %s";
       case NODE -> "";
@@ -70,6 +72,7 @@ final class Phrases {
       case MIGRATION_CYCLE -> "its live migration would wait for itself";
       case STOP_REQUIRED -> "the transition requires it";
       case EXTRA_COPY -> "another node runs it too, and that copy is kept";
+      case RAN_TWICE -> "it ran on several nodes at once, and stays stopped until a cleanup";
       case MAY_BE_ACTIVE -> "an unfinished operation or migration may have left it active there";
       case ONLY_NODE -> "there is no other node";
       case ONLY_INSTANCE -> "it has no other instance";

@@ -143,6 +143,7 @@ public sealed interface Reason {
     MIGRATION_CYCLE,
     STOP_REQUIRED,
     EXTRA_COPY,
+    RAN_TWICE,
     MAY_BE_ACTIVE,
     ONLY_NODE,
     ONLY_INSTANCE,

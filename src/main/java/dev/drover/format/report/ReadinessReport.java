@@ -141,7 +141,7 @@ public final class ReadinessReport {
           new Risk(
               ProblemId.RESOURCE_STOPPED.text(),
               down,
-              join(down) + (down.size() == 1 ? " is" : " are") + " down already.",
+              join(down) + (down.size() == 1 ? " is" : " are") + " not known to run.",
               Remedy.NONE));
     }
     if (risks.isEmpty() && !readiness.missingVotes().isEmpty()) {

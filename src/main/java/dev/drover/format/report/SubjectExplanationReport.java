@@ -118,7 +118,9 @@ public final class SubjectExplanationReport {
       text.append("\nWhat to do:\n");
     }
     for (Remedy step : advice) {
-      writeLine(1, step.advice());
+      if (!step.advice().isEmpty()) {
+        writeLine(1, step.advice());
+      }
       Optional.ofNullable(ShellCommand.of(step))
           .filter(offeredCommands::add)
           .ifPresent(command -> text.append("    $ ").append(command).append('\n'));

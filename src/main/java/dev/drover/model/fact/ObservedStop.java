@@ -10,7 +10,12 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason, as a clause
  * @param starting whether that ends without any change
  * @param lacksPromotion whether it is about a promotion
+ * @param mayStillRun whether it may have that role on a node that is lost, and is not fenced
  */
 @InputFact(from = Stage.DIAGNOSE)
 public record ObservedStop(
-    String resource, String reason, boolean starting, boolean lacksPromotion) {}
+    String resource,
+    String reason,
+    boolean starting,
+    boolean lacksPromotion,
+    boolean mayStillRun) {}

@@ -8,7 +8,7 @@ package dev.drover.model.plan;
  * @param reason the reason as a clause, such as {@code n1 is in standby}
  * @param isStarting whether the primitive starts or is promoted without any change of the cluster
  * @param lacksPromotion whether this is about a clone without a promoted instance
- * @param mayStillRun whether it may run on a node that is lost, and is not fenced
+ * @param mayStillRun whether it may have its role on a node that is lost, and is not fenced
  */
 public record StoppedResource(
     String resource,
@@ -51,13 +51,15 @@ public record StoppedResource(
   }
 
   private String state(String is, String does) {
-    if (mayStillRun) {
-      return is + " in an unknown state";
+    if (mayStillRun && lacksPromotion) {
+      return "may still be promoted";
+    } else if (mayStillRun) {
+      return isStarting ? "may still run" : is + " in an unknown state";
     }
     return lacksPromotion ? is + " not promoted" : does + " not run";
   }
 
   private String ending() {
-    return "%s: %s.".formatted(isStarting ? " yet" : "", reason);
+    return "%s: %s.".formatted(isStarting && !mayStillRun ? " yet" : "", reason);
   }
 }

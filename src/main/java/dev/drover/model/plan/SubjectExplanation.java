@@ -73,8 +73,8 @@ public record SubjectExplanation(
   }
 
   /**
-   * Returns a copy with another answer and remedy, which also take the place of the detail and the
-   * parts.
+   * Returns a copy with another answer and remedy, which also take the place of the detail, the
+   * changes and the parts.
    */
   public SubjectExplanation withOnlySentence(String answer, Remedy remedy) {
     return new SubjectExplanation(
@@ -82,8 +82,8 @@ public record SubjectExplanation(
         answer,
         null,
         goal,
-        changes,
-        proof,
+        List.of(),
+        List.of(),
         remedy.equals(Remedy.NONE) ? List.of() : List.of(remedy),
         nodes,
         causes,

@@ -1,6 +1,7 @@
 package dev.drover.model.status;
 
 import dev.drover.model.fact.ConditionHolds;
+import dev.drover.model.fact.TrueSince;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -15,6 +16,10 @@ public final class DoubleRuns {
   private DoubleRuns() {}
 
   public static boolean isDoubleRun(ConditionHolds condition) {
+    return condition.name().equals(CONDITION);
+  }
+
+  public static boolean isDoubleRun(TrueSince condition) {
     return condition.name().equals(CONDITION);
   }
 

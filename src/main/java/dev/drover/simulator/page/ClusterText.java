@@ -40,7 +40,7 @@ final class ClusterText {
       table.addFolded(rows);
     });
     if (days.isEmpty()) {
-      table.addText("Nothing happened.");
+      table.addText("No event is recorded.");
     }
     Period period = timeline.periods().get(0);
     List<String> head = new ArrayList<>(period.notes());

@@ -12,6 +12,7 @@ import dev.drover.simulator.page.Timeline.NodeRow;
 import dev.drover.simulator.page.Timeline.Occurrence;
 import dev.drover.simulator.page.Timeline.Period;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -33,6 +34,8 @@ public final class ClusterTimeline {
 
   /** The clocks of two leaders may differ by so much without a note. */
   private static final long CLOCK_TOLERANCE_MS = 2000;
+
+  private static final Duration START_TOLERANCE = Duration.ofSeconds(1);
 
   private final ObservedCluster cluster;
   private final TimelineSelection selection;
@@ -63,8 +66,13 @@ public final class ClusterTimeline {
                 new Period(period, from, to, List.of(), List.of(), List.of(), findNotes(activity))),
             nodes,
             occurrences,
-            rows.describeDowntime(),
+            isOutsideEvents() ? ClusterRows.UNKNOWN : rows.describeDowntime(),
             null);
+  }
+
+  private boolean isOutsideEvents() {
+    return selection.since().isAfter(Instant.ofEpochMilli(cluster.end))
+        || selection.until().isBefore(Instant.ofEpochMilli(cluster.start()));
   }
 
   private static String format(long time) {
@@ -99,6 +107,7 @@ public final class ClusterTimeline {
       return drawnNodes.contains(occurrence.node());
     }
     return selection.names() == null
+        || cluster.ofWholeCluster.contains(occurrence)
         || WORD.matcher(occurrence.text())
             .results()
             .anyMatch(word -> selection.includes(word.group()));
@@ -139,14 +148,21 @@ public final class ClusterTimeline {
 
   private List<String> findNotes(ClusterActivity activity) {
     List<String> notes = new ArrayList<>(rows.describeOmission());
-    boolean isEmpty = from == to && from < cluster.start();
-    if (cluster.knownSince > cluster.end) {
+    if (isOutsideEvents()) {
+      notes.add(
+          "Nothing is known about this period: the events reach from %s to %s."
+              .formatted(format(cluster.start()), format(cluster.end)));
+    } else if (cluster.knownSince > cluster.end) {
       notes.add(
           "What ran where is unknown: the events that tell it are deleted, or are of release 0.7.0.");
-    } else if (isEmpty || (cluster.knownSince > from && !beginsWithCluster(activity))) {
+    } else if (cluster.knownSince > from && !beginsWithCluster(activity)) {
       notes.add(
           "What ran where is known only from %s on, and so is the downtime: earlier events are deleted, or are of release 0.7.0."
               .formatted(format(cluster.knownSince)));
+    } else if (beginsLaterThanAsked(activity)) {
+      notes.add(
+          "There are no events from before %s, so the downtime counts from then on."
+              .formatted(format(from)));
     }
     if (!activity.hasLeader() && to == cluster.end) {
       notes.add("The cluster has no leader, so the latest actions of its nodes may be missing.");
@@ -162,6 +178,16 @@ public final class ClusterTimeline {
               .formatted(Prose.count(unexplainedCount, "action")));
     }
     return notes;
+  }
+
+  /** Returns whether earlier events of the period are deleted, or are left out of a report. */
+  private boolean beginsLaterThanAsked(ClusterActivity activity) {
+    boolean hasAllEvents =
+        beginsWithCluster(activity)
+            && activity.events().stream().noneMatch(event -> event.text().isEmpty());
+    return !hasAllEvents
+        && !selection.since().equals(Instant.MIN)
+        && selection.since().isBefore(Instant.ofEpochMilli(from).minus(START_TOLERANCE));
   }
 
   /** Returns whether no node had joined before the first checkpoint. */

@@ -13,15 +13,20 @@ import dev.drover.state.EventFact.Kind;
 import dev.drover.state.ServiceCondition;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Reconstructs from the events of a real cluster what ran where, and what was done when. */
 final class ObservedCluster {
   final Map<String, ObservedNode> nodes = new TreeMap<>(NaturalOrder.NAMES);
   final List<ObservedEntry> entries = new ArrayList<>();
+
+  /** The events that concern every node and service. */
+  final Set<Occurrence> ofWholeCluster = new HashSet<>();
 
   /** The time from which the states are known; after the end if they never are. */
   final long knownSince;
@@ -198,11 +203,16 @@ final class ObservedCluster {
                 OccurrenceKind.EVENT, time, time, fact.node(), fact.service(), event.text())
             .withOutcome(false, fact.kind() == Kind.ROUTINE && !event.problem());
     entries.add(new ObservedEntry(occurrence));
+    if (fact.kind() == Kind.WAIT && fact.service() == null) {
+      ofWholeCluster.add(occurrence);
+    }
   }
 
   /** Handles what no event says yet: a silence, a missing leader, and running actions. */
   private void finish() {
-    long lastEvent = times.length == 0 ? end : times[times.length - 1];
+    ClusterActivity.Alone alone = activity.alone();
+    int loggedCount = times.length - (alone == null ? 0 : alone.eventCount());
+    long lastEvent = loggedCount <= 0 ? end : times[loggedCount - 1];
     long leaderLoss =
         Math.max(lastEvent, activity.silentSince().values().stream().min(Long::compare).orElse(0L));
     for (Checkpoint.Node present : activity.present().nodes()) {
@@ -210,7 +220,7 @@ final class ObservedCluster {
       Long lastContact = activity.silentSince().get(node.name);
       if (lastContact != null) {
         node.lost(lastContact, end);
-      } else if (!activity.hasLeader()) {
+      } else if (!activity.hasLeader() && (alone == null || !alone.node().equals(node.name))) {
         node.leaderLost(leaderLoss, end);
       }
       present.services().keySet().forEach(node::service);

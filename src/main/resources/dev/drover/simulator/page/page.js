@@ -648,7 +648,7 @@ function addEvents() {
     table.append(body);
   });
   if (data.occurrences.every((each) => each.routine)) {
-    table.createCaption().append(data.real ? 'Nothing happened.' : 'The cluster changes nothing.');
+    table.createCaption().append(data.real ? 'No event is recorded.' : 'The cluster changes nothing.');
   }
   const routine = document.getElementById('routine');
   document.getElementById('routine-label').hidden = !data.occurrences.some((each) => each.routine);

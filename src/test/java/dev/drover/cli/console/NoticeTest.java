@@ -26,7 +26,8 @@ class NoticeTest {
   @Test
   void problemsPrecedeRisksThatTheRowsDoNotShow() {
     Problem stopped = new Problem("resource-stopped", "error", "web", "web does not run.", null);
-    Risk down = new Risk("resource-stopped", List.of("web"), "web is down already.", null, null);
+    Risk down =
+        new Risk("resource-stopped", List.of("web"), "web is not known to run.", null, null);
     Readiness readiness =
         new Readiness("not-ready", "", null, List.of(NO_FENCING, down), List.of());
     assertThat(linesOf(List.of(stopped), readiness))

@@ -214,7 +214,7 @@ class ConsoleIT {
 
   private static void readHistory(ConsolePage page) throws IOException {
     page.click("nav a", "History");
-    page.waitFor("#events tr", "was fenced");
+    assertThat(page.waitFor("#events tr", "fence")).contains("node2 does not answer");
     page.waitFor("#downtime", " s");
     page.screenshot("history");
   }

@@ -195,7 +195,7 @@ class WhyCommandTest {
           - {primitive: power, agent: "stonith:fence_acme", parameters: {pcmk_host_list: "n1,n2"}}
         """;
     assertThat(whyAfter("dbs", cluster, "{fence-device-fails: power}, {loses-power: n1}"))
-        .startsWith("dbs is not promoted yet: n1 has to be fenced first")
+        .startsWith("dbs may still be promoted: n1 has to be fenced first")
         .contains("$ drover stonith test power", "$ drover stonith confirm --it-is-off n1")
         .doesNotContain("maintenance");
   }

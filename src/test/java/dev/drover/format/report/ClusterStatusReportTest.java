@@ -159,7 +159,7 @@ class ClusterStatusReportTest {
           * fence-pcmk2\t(stonith:fence_ipmilan):\t Started pcmk1 (UNCLEAN)
 
         Not Running:
-          * VIP1 and peerservice do not run yet: pcmk1 has to be fenced first, because it does not answer.
+          * VIP1 and peerservice may still run: pcmk1 has to be fenced first, because it does not answer.
 
         Pending Fencing Actions:
           * reboot of pcmk1 pending: asked by pcmk2, since NOW

@@ -50,7 +50,7 @@ class ClusterTimelineTest {
 
   private ClusterActivity activity() {
     List<ClusterActivity.Service> services = List.of(new ClusterActivity.Service("web", "web"));
-    return new ClusterActivity("shop", at(100), true, events, services, WEB_ON_A, Map.of());
+    return new ClusterActivity("shop", at(100), true, events, services, WEB_ON_A, Map.of(), null);
   }
 
   private String text() {

@@ -1,11 +1,14 @@
 package dev.drover.daemon.command.reports;
 
+import dev.drover.controller.dispatch.EventLine;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.ReaderResponseMasking;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.membership.NodeContacts;
+import dev.drover.daemon.noquorum.LeaderLossHandler;
+import dev.drover.daemon.noquorum.LocalEvents;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
@@ -24,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -35,6 +39,7 @@ public final class ActivityHandler {
   private final NodeContext context;
   private final ReplicatedState state;
   private final LeadershipManager leadership;
+  private final LeaderLossHandler leaderLoss;
   private final NodeContacts contacts;
   private final QueryThread thread;
 
@@ -42,11 +47,13 @@ public final class ActivityHandler {
       NodeContext context,
       ReplicatedState state,
       LeadershipManager leadership,
+      LeaderLossHandler leaderLoss,
       NodeContacts contacts,
       QueryThread thread) {
     this.context = context;
     this.state = state;
     this.leadership = leadership;
+    this.leaderLoss = leaderLoss;
     this.contacts = contacts;
     this.thread = thread;
   }
@@ -56,6 +63,7 @@ public final class ActivityHandler {
     long now = context.currentTimeMillis();
     boolean hasLeader = leadership.leader() != null;
     Map<String, Long> silentSince = findSilentNodes(view.state());
+    Optional<List<LocalEvents.Entry>> own = leaderLoss.ownEvents();
     thread.answer(
         () ->
             encode(
@@ -63,10 +71,12 @@ public final class ActivityHandler {
                         context.site().cluster(),
                         now,
                         hasLeader,
-                        findEvents(view.snapshot().events()),
+                        append(findEvents(view.snapshot().events()), own.orElse(List.of())),
                         findServices(view.state().configuration()),
                         Checkpoint.of(view.state().status()),
-                        silentSince)
+                        silentSince,
+                        own.map(events -> new ClusterActivity.Alone(context.node(), events.size()))
+                            .orElse(null))
                     .mapTexts(ReaderResponseMasking.secrets(view.state())::maskText)),
         respond);
   }
@@ -94,6 +104,24 @@ public final class ActivityHandler {
                 event.change() == null ? event.fact() : EventFact.NONE,
                 event.checkpoint()))
         .toList();
+  }
+
+  private static List<ClusterActivity.Event> append(
+      List<ClusterActivity.Event> logged, List<LocalEvents.Entry> own) {
+    long index = logged.isEmpty() ? 0 : logged.get(logged.size() - 1).index();
+    List<ClusterActivity.Event> all = new ArrayList<>(logged);
+    for (LocalEvents.Entry entry : own) {
+      EventLine line = entry.line();
+      all.add(
+          new ClusterActivity.Event(
+              index,
+              entry.time().toEpochMilli(),
+              line.isProblem(),
+              line.text(),
+              line.fact(),
+              null));
+    }
+    return all;
   }
 
   private static List<ClusterActivity.Service> findServices(Configuration configuration) {

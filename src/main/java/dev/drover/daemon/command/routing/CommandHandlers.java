@@ -180,7 +180,12 @@ final class CommandHandlers {
         new RecordingHandler(context, replicatedState, rules.recorder(), privateParameters);
     activity =
         new ActivityHandler(
-            context, replicatedState, leadership, membership.contacts(), queryThread);
+            context,
+            replicatedState,
+            leadership,
+            dependencies.leaderLossHandler(),
+            membership.contacts(),
+            queryThread);
     verification = new VerificationHandler(context, stored, rules, survey, forecasts);
     locations = new LocationCommandHandler(context, stored, rules, verification, forecasts);
     configuration =

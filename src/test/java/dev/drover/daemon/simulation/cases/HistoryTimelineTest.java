@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,7 +42,10 @@ class HistoryTimelineTest {
 
   /** Starts a cluster in which web runs on n1. */
   private void start(int members) throws Exception {
-    Setup setup = Setup.of(members, 0, Setup.Feature.RECORDINGS, Setup.Feature.FENCING_OFF);
+    start(Setup.of(members, 0, Setup.Feature.RECORDINGS, Setup.Feature.FENCING_OFF));
+  }
+
+  private void start(Setup setup) throws Exception {
     cluster = CommandCluster.withSimulatedAgents(setup, folder);
     cluster.start();
     String file = setup.configuration().replaceFirst("(locate: web, on:) \\w+", "$1 n1");
@@ -124,7 +128,14 @@ class HistoryTimelineTest {
         .contains("start web n1", "Downtime: web 0 s\n")
         .doesNotContain("stop web");
     assertThat(run("history --until " + before)).doesNotContain("move web");
-    assertThat(run("history --timeline wep")).contains("no node or service `wep`");
+    assertThat(runAs("ann", 64, "history --timeline wep"))
+        .contains("found `wep`", "`web`")
+        .doesNotContain("Downtime");
+    for (String period : List.of("--since 2999-01-01", "--until 1999-01-01")) {
+      assertThat(run("history --timeline " + period))
+          .contains("Nothing is known about this period", "Downtime: unknown")
+          .doesNotContain("0.7.0");
+    }
     assertThat(runAs("ann", 64, "history --timeline --output-as=json")).contains("hint:");
     assertThat(runAs("ann", 64, "history --since 1h --until 2h")).contains("`--since`");
   }
@@ -144,7 +155,8 @@ class HistoryTimelineTest {
     cluster.waitUntil("web has stopped", () -> !machine("n1").services.runs("web"));
     pause(30);
     assertThat(run("history --timeline"))
-        .contains("has no leader", "web: unknown n1 until the end", "(still unknown)");
+        .contains("has no leader", "stop web n1 n1-", "(still down)")
+        .doesNotContain("web: unknown");
 
     machine("n2").reset();
     machine("n3").reset();
@@ -153,6 +165,46 @@ class HistoryTimelineTest {
     assertThat(run("history --timeline --since " + before))
         .containsSubsequence("stop web n1 n1-", "joined the cluster", "start web n1")
         .containsPattern("Downtime: web [3-9]\\d s\n");
+    assertThat(run("events")).contains("web on n1: stop succeeded; it ended at ");
+  }
+
+  @Test
+  void timeWithoutQuorumIsListedWhereItBegan() throws Exception {
+    start(Setup.of(2, 0, Setup.Feature.RECORDINGS, Setup.Feature.WITNESS));
+    machine(Setup.WITNESS).powerOff();
+    machine("n2").powerOff();
+    pause(60);
+    machine(Setup.WITNESS).reset();
+    awaitWebOn("n1");
+    pause(5);
+
+    assertThat(run("history --timeline web"))
+        .containsSubsequence("no quorum and no leader for", "stop web n1", "start web n1");
+  }
+
+  @Test
+  void whyAtATimeSaysHowOldItsDecisionIsAndShowsItOnce() throws Exception {
+    start(2);
+    run("node standby n1");
+    awaitWebOn("n2");
+    pause(60);
+
+    assertThat(run("why web --at " + cluster.now().truncatedTo(ChronoUnit.SECONDS)))
+        .containsPattern("This decision was made [56]\\d s before that time")
+        .containsOnlyOnce("* move web");
+  }
+
+  @Test
+  void reportSaysThatItLacksTheBeginningOfAPeriod() throws Exception {
+    start(2);
+    Instant before = cluster.now();
+    failOver();
+    pause(60);
+    Path report = folder.resolve("report.tar.gz");
+    run("cluster report --since %s %s".formatted(cluster.now().minusSeconds(30), report));
+
+    assertThat(run("history --timeline --from %s --since %s".formatted(report, before)))
+        .contains("There are no events from before");
   }
 
   private void failOverWithRule(String rule) throws Exception {

@@ -46,7 +46,7 @@ class LeaderlessPairReportsTest {
     try (ScriptedCluster cluster = withUnfenced("n1", "")) {
       String status = cluster.sendTo("n2", "status", Map.of()).text();
 
-      assertThat(status.lines().filter(line -> line.contains("web does not run")))
+      assertThat(status.lines().filter(line -> line.contains("web may still run")))
           .isNotEmpty()
           .allSatisfy(
               line -> assertThat(line).contains("the switch is broken").doesNotContain("quorum"));

@@ -44,7 +44,7 @@ class RunningMachineTest {
 
       assertThat(cluster.status())
           .containsIgnoringWhitespaces("The machine of " + node + " is on: it answers at 10.0.0.")
-          .doesNotContain(CONFIRMATION);
+          .doesNotContain(CONFIRMATION, "Power it on", "down already", "does not run");
       assertThat(cluster.send("status", Map.of("as", "json")).text())
           .contains("The machine of " + node + " is on")
           .doesNotContain("--it-is-off");

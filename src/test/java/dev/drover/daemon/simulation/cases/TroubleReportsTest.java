@@ -70,6 +70,9 @@ class TroubleReportsTest {
           .doesNotContain("is reachable");
       assertThat(why).startsWith("The state of web on n1 is unknown: n1 has been unreachable");
       assertThat(firstLineOfWhy(cluster, "n2", "n1")).containsPattern(FENCING_TIME);
+      assertThat(cluster.sendTo("n2", "why", Map.of("subject", "web")).text())
+          .contains("What to do:\n    $ ssh 10.0.0.1 journalctl")
+          .doesNotContain("It would run");
 
       var announced = FENCING_TIME.matcher(why).results().findFirst().orElseThrow();
       Instant time = Instant.parse(announced.group(1) + "T" + announced.group(2));

@@ -1,0 +1,40 @@
+package dev.drover.daemon.noquorum;
+
+import dev.drover.controller.dispatch.EventLine;
+import dev.drover.state.EventFact.Kind;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Keeps the events of the operations that a node runs without a leader, for timelines. */
+public final class LocalEvents {
+  private static final int MAX_EVENTS = 1000;
+
+  /** An event, and when it was noted. */
+  public record Entry(Instant time, EventLine line) {}
+
+  private final String node;
+  private final List<Entry> entries = new ArrayList<>();
+  private boolean isComplete = true;
+
+  LocalEvents(String node) {
+    this.node = node;
+  }
+
+  void add(EventLine line, Instant now) {
+    Kind kind = line.fact().kind();
+    if (node.equals(line.fact().node())
+        && (kind == Kind.OPERATION_REQUESTED || kind == Kind.OPERATION_ENDED)) {
+      isComplete &= entries.size() < MAX_EVENTS;
+      if (isComplete) {
+        entries.add(new Entry(now, line));
+      }
+    }
+  }
+
+  /** Returns the events; empty if there were too many. */
+  Optional<List<Entry>> findAll() {
+    return isComplete ? Optional.of(List.copyOf(entries)) : Optional.empty();
+  }
+}
