@@ -345,3 +345,12 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And 20 seconds pass
     And an operator starts "web" manually on "n2"
     And 1 minute passes
+
+  # why db-clone: db-clone may still be promoted: its agent has set no promotion score on n2 and n3 (`master-db`), and n1 has to be fenced, but 10 attempts with power have failed.
+  Scenario: Fencing fails, and no other instance may be promoted
+    Given the cluster in "three.yaml"
+    When 20 seconds pass
+    And node "n1" reports "master-db" as "10"
+    Then "db" is promoted on "n1"
+    When fencing device "power" fails
+    And node "n1" loses power

@@ -724,8 +724,9 @@ public final class ClusterController implements ControlledCluster {
     EventLine event =
         EventLine.operationFinished(operation, result, assignment.token())
             .with(EventFacts.ofResult(operation, result, times));
-    // An awaited result is on time, even if the clock of its node is slow.
-    current.addEvent(pending == null ? event.withEndIfLate(now) : event);
+    // Awaited results and those of monitors are on time, even if the clock of their node is slow.
+    boolean mayBeLate = pending == null && operation.entry().intervalMs() == 0;
+    current.addEvent(mayBeLate ? event.withEndIfLate(now) : event);
     current.edit(status -> {
       // A superseded operation has no result of its own; the one that supersedes it has one.
       if (result.status() != OperationResult.CANCELLED) {

@@ -93,7 +93,9 @@ final class PromotionExplainer {
     }
     StopReason missing = explainMissing(clone, new HashSet<>());
     State state = findStateWithoutPrimary(clone, missing);
-    Answer answer = Answer.of(context.outermost(clone).id(), state, List.of(), missing.reason());
+    Answer answer =
+        Answer.of(
+            context.outermost(clone).id(), state, List.of(), withFencingOfPrimary(clone, missing));
     return Optional.of(
         new StoppedResource(
             clone.id(),
@@ -110,6 +112,18 @@ final class PromotionExplainer {
       return State.MAY_STILL_BE_PROMOTED;
     }
     return missing.isStarting() ? State.NOT_PROMOTED_YET : State.NOT_PROMOTED;
+  }
+
+  /** Returns the reason, after the fencing of a lost node on which the clone is still promoted. */
+  private Reason withFencingOfPrimary(ResourceAssessment clone, StopReason missing) {
+    Reason reason = missing.reason();
+    return context.decision.assessment().nodes().stream()
+        .filter(node -> !node.online() && node.uncleanReason() != null)
+        .filter(node -> !findPromotedNodes(clone, Set.of(node.name())).isEmpty())
+        .filter(node -> reason.find(Reason.NeedsFencing.class).isEmpty())
+        .findFirst()
+        .<Reason>map(node -> new Pair(context.fencing.explain(node, false), Joint.ASIDE, reason))
+        .orElse(reason);
   }
 
   private int promotedMax(ResourceAssessment clone) {
@@ -178,7 +192,8 @@ final class PromotionExplainer {
     } else {
       state = isDemoted(clone) ? State.BEING_DEMOTED : State.HAS_TO_BE_DEMOTED;
     }
-    return new Answer(name, state, List.of(current), missing.reason(), !missing.isStarting());
+    return new Answer(
+        name, state, List.of(current), withFencingOfPrimary(clone, missing), !missing.isStarting());
   }
 
   private boolean isDemoted(ResourceAssessment clone) {

@@ -23,17 +23,17 @@ public final class LocalEvents {
   }
 
   void add(EventLine line, Instant now) {
+    if (!node.equals(line.fact().node())) {
+      return;
+    }
     Kind kind = line.fact().kind();
-    if (node.equals(line.fact().node())
-        && (kind == Kind.OPERATION_REQUESTED || kind == Kind.OPERATION_ENDED)) {
-      isComplete &= entries.size() < MAX_EVENTS;
-      if (isComplete) {
-        entries.add(new Entry(now, line));
-      }
+    isComplete &= entries.size() < MAX_EVENTS && kind != Kind.BOOTED && kind != Kind.DAEMON_STARTED;
+    if (isComplete && (kind == Kind.OPERATION_REQUESTED || kind == Kind.OPERATION_ENDED)) {
+      entries.add(new Entry(now, line));
     }
   }
 
-  /** Returns the events; empty if there were too many. */
+  /** Returns the events; empty if there were too many, or if an earlier daemon has missed some. */
   Optional<List<Entry>> findAll() {
     return isComplete ? Optional.of(List.copyOf(entries)) : Optional.empty();
   }

@@ -152,6 +152,9 @@ public final class ClusterTimeline {
       notes.add(
           "Nothing is known about this period: the events reach from %s to %s."
               .formatted(format(cluster.start()), format(cluster.end)));
+    } else if (activity.events().isEmpty() && !activity.hasLeader()) {
+      notes.add(
+          "What ran where is unknown: a restarted member reads its events once there is a leader.");
     } else if (cluster.knownSince > cluster.end) {
       notes.add(
           "What ran where is unknown: the events that tell it are deleted, or are of release 0.7.0.");

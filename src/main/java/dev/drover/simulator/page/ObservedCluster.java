@@ -220,6 +220,10 @@ final class ObservedCluster {
       Long lastContact = activity.silentSince().get(node.name);
       if (lastContact != null) {
         node.lost(lastContact, end);
+        if (alone != null) {
+          // The silent nodes may be a majority that continues.
+          activity.services().forEach(service -> node.mayStart(service.name()));
+        }
       } else if (!activity.hasLeader() && (alone == null || !alone.node().equals(node.name))) {
         node.leaderLost(leaderLoss, end);
       }

@@ -155,8 +155,8 @@ class HistoryTimelineTest {
     cluster.waitUntil("web has stopped", () -> !machine("n1").services.runs("web"));
     pause(30);
     assertThat(run("history --timeline"))
-        .contains("has no leader", "stop web n1 n1-", "(still down)")
-        .doesNotContain("web: unknown");
+        .contains("has no leader", "stop web n1 n1-", "web: unknown n2", "(still unknown)")
+        .doesNotContain("web: unknown n1");
 
     machine("n2").reset();
     machine("n3").reset();
@@ -180,6 +180,19 @@ class HistoryTimelineTest {
 
     assertThat(run("history --timeline web"))
         .containsSubsequence("no quorum and no leader for", "stop web n1", "start web n1");
+  }
+
+  @Test
+  void memberThatReturnsAloneDoesNotKnowWhenItsServiceEnded() throws Exception {
+    start(3);
+    List.of("n1", "n2", "n3").forEach(node -> machine(node).powerOff());
+    pause(30);
+    machine("n1").reset();
+    pause(60);
+
+    assertThat(run("history --timeline"))
+        .contains("once there is a leader", "Downtime: unknown")
+        .doesNotContain("deleted");
   }
 
   @Test
