@@ -35,7 +35,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And the cluster enters maintenance mode
     And node "n1" loses power
 
-  # why db-clone: db-clone may still be promoted: n1 has to be fenced, because it does not answer, but is not fenced: the cluster is in maintenance (maintenance-mode=true).
+  # why db-clone: db-clone is in an unknown state: n1 has to be fenced, because it does not answer, but is not fenced: the cluster is in maintenance (maintenance-mode=true).
   Scenario: The node of a primary is lost in maintenance
     Given the cluster in "three.yaml"
     When 20 seconds pass
@@ -346,7 +346,7 @@ Feature: Services are down, sick or unknown, or the cluster waits
     And an operator starts "web" manually on "n2"
     And 1 minute passes
 
-  # why db-clone: db-clone may still be promoted: its agent has set no promotion score on n2 and n3 (`master-db`), and n1 has to be fenced, but 10 attempts with power have failed.
+  # why db-clone: db-clone is in an unknown state: n1 has to be fenced, but 10 attempts with power have failed.
   Scenario: Fencing fails, and no other instance may be promoted
     Given the cluster in "three.yaml"
     When 20 seconds pass

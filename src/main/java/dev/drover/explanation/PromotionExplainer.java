@@ -109,7 +109,7 @@ final class PromotionExplainer {
   /** Returns the state of a clone that is promoted on no online node. */
   private State findStateWithoutPrimary(ResourceAssessment clone, StopReason missing) {
     if (clone.primitives().anyMatch(each -> each.roles().containsValue(Role.PROMOTED))) {
-      return State.MAY_STILL_BE_PROMOTED;
+      return missing.isStarting() ? State.MAY_STILL_BE_PROMOTED : State.UNKNOWN;
     }
     return missing.isStarting() ? State.NOT_PROMOTED_YET : State.NOT_PROMOTED;
   }

@@ -35,7 +35,7 @@ public record Answer(
     UNPROMOTED,
     NOT_PROMOTED,
     NOT_PROMOTED_YET,
-    /** It was promoted on a node that is lost, and is not fenced yet. */
+    /** It is promoted after the fencing of a lost node, on which it had that role. */
     MAY_STILL_BE_PROMOTED,
     BEING_DEMOTED,
     HAS_TO_BE_DEMOTED,

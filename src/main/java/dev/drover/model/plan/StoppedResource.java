@@ -51,10 +51,10 @@ public record StoppedResource(
   }
 
   private String state(String is, String does) {
-    if (mayStillRun && lacksPromotion) {
-      return "may still be promoted";
+    if (mayStillRun && isStarting) {
+      return lacksPromotion ? "may still be promoted" : "may still run";
     } else if (mayStillRun) {
-      return isStarting ? "may still run" : is + " in an unknown state";
+      return is + " in an unknown state";
     }
     return lacksPromotion ? is + " not promoted" : does + " not run";
   }

@@ -52,7 +52,7 @@ class TroubleFirstTest {
       quoteCharacter = '~',
       textBlock =
           """
-          why db-clone @maintenance.feature | db-clone may still be promoted: node1 has to be fenced | the cluster is in maintenance
+          why db-clone @maintenance.feature | db-clone is in an unknown state: node1 has to be fenced | the cluster is in maintenance
           why validator @no-blocks.feature | validator runs on node1, but no node has had a new block since 0:01: | Drover treats that as a halt, and does nothing
           why validator @no-blocks.feature --at 1 | validator runs on node1: | score
           why relay @split.feature | relay is in an unknown state: it may still run on node2 | fencing is disabled
