@@ -354,3 +354,15 @@ Feature: Services are down, sick or unknown, or the cluster waits
     Then "db" is promoted on "n1"
     When fencing device "power" fails
     And node "n1" loses power
+
+  # why db-clone: db-clone is in an unknown state: n1 has to be fenced, but 10 attempts with power have failed; web must start first: it is disabled (target-role=Stopped).
+  Scenario: Fencing fails, and what must start before the promotion is disabled
+    Given the cluster in "three.yaml"
+    When 20 seconds pass
+    And node "n1" reports "master-db" as "10"
+    And node "n2" reports "master-db" as "5"
+    And the constraint {id: web-before-primary, order: [start web, promote db-clone]} is added
+    Then "db" is promoted on "n1"
+    When fencing device "power" fails
+    And node "n1" loses power
+    And option "target-role" of resource "web" is set to "Stopped"

@@ -158,6 +158,28 @@ class DiagnosisRulesTest {
   }
 
   @Test
+  void onlyWhatMayStillRunIsInAnUnknownState() {
+    Object address =
+        new ObservedResource(
+            "address", "web", 1, false, true, false, false, false, false, false, "");
+    Object lost = new ObservedStop("web", "a is lost", false, false, true);
+    Object stopped = new ObservedStop("address", "it needs web", false, false, false);
+    Object lostPrimary = new ObservedStop("web", "a is lost", false, true, true);
+
+    assertThat(findCauses(web("wanted"), address, lost, stopped))
+        .containsExactlyInAnyOrder(
+            "web is in an unknown state: a is lost", "address does not run: it needs web");
+    assertThat(findCauses(web("wanted active promotable"), lostPrimary))
+        .containsExactly("web is in an unknown state: a is lost");
+  }
+
+  private static List<String> findCauses(Object... facts) {
+    try (RuleSession session = run(finds("", facts))) {
+      return session.facts(ClusterProblem.class).stream().map(ClusterProblem::cause).toList();
+    }
+  }
+
+  @Test
   void everyRuleFiresInSomeCase() {
     Set<String> fired = new HashSet<>();
     for (Case example : cases().toList()) {

@@ -2,6 +2,7 @@ package dev.drover.daemon.noquorum;
 
 import dev.drover.controller.dispatch.EventLine;
 import dev.drover.state.EventFact.Kind;
+import dev.drover.state.EventRetention;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,8 +10,6 @@ import java.util.Optional;
 
 /** Keeps the events of the operations that a node runs without a leader, for timelines. */
 public final class LocalEvents {
-  private static final int MAX_EVENTS = 1000;
-
   /** An event, and when it was noted. */
   public record Entry(Instant time, EventLine line) {}
 
@@ -27,7 +26,10 @@ public final class LocalEvents {
       return;
     }
     Kind kind = line.fact().kind();
-    isComplete &= entries.size() < MAX_EVENTS && kind != Kind.BOOTED && kind != Kind.DAEMON_STARTED;
+    isComplete &=
+        entries.size() < EventRetention.MAX_EVENTS
+            && kind != Kind.BOOTED
+            && kind != Kind.DAEMON_STARTED;
     if (isComplete && (kind == Kind.OPERATION_REQUESTED || kind == Kind.OPERATION_ENDED)) {
       entries.add(new Entry(now, line));
     }

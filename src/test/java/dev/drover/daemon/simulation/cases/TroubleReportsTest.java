@@ -71,8 +71,7 @@ class TroubleReportsTest {
       assertThat(why).startsWith("The state of web on n1 is unknown: n1 has been unreachable");
       assertThat(firstLineOfWhy(cluster, "n2", "n1")).containsPattern(FENCING_TIME);
       assertThat(cluster.sendTo("n2", "why", Map.of("subject", "web")).text())
-          .contains("What to do:\n    $ ssh 10.0.0.1 journalctl")
-          .doesNotContain("It would run");
+          .contains("What to do:\n    $ ssh 10.0.0.1 journalctl");
 
       var announced = FENCING_TIME.matcher(why).results().findFirst().orElseThrow();
       Instant time = Instant.parse(announced.group(1) + "T" + announced.group(2));
@@ -90,6 +89,20 @@ class TroubleReportsTest {
       assertThat(firstLineOfWhy(cluster, "n3", "web"))
           .isEqualTo(
               "web may still run on n1: n1 and n2 are unreachable; there is no quorum (1 of 3 votes): no service is started, moved or recovered until more members are back.");
+    }
+  }
+
+  @Test
+  void memberWithoutQuorumProposesNoChangeOfTheConfiguration() {
+    try (ScriptedCluster cluster = start(3)) {
+      cluster.cutPower("n2");
+      cluster.cutPower("n3");
+      cluster.awaitProblem("There is no quorum");
+      cluster.runFor(Duration.ofMinutes(1));
+
+      assertThat(cluster.sendTo("n1", "why", Map.of("subject", "web", "as", "brief")).text())
+          .startsWith("web does not run: n2 and n3 are unreachable")
+          .doesNotContain("It would run");
     }
   }
 
