@@ -19,7 +19,7 @@ final class AddressOptions {
    *
    * @return what the operator must do for it
    */
-  List<String> addTo(TemplateValues values, @Nullable String text) {
+  List<String> addTo(TemplateValues values, StarterNames names, @Nullable String text) {
     if (text == null) {
       if (networkInterface != null) {
         throw new UsageException("found `--interface` alone, expected also `--address`");
@@ -28,6 +28,7 @@ final class AddressOptions {
     }
     FloatingAddress address = FloatingAddress.parse(text);
     address.addTo(values);
+    values.put("address", names.part("address"));
     if (networkInterface != null && !networkInterface.matches("\\w[\\w.-]{0,14}")) {
       throw OptionValues.invalid(
           "--interface", networkInterface, "the name of a network interface, such as eth0");

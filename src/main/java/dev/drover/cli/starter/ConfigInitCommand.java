@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
     name = "init",
     description = {
       "Write a starter: a cluster file with safe settings, and a feature that tests it.",
-      "No cluster is needed, and no file is overwritten."
+      "With --add, a starter adds its service to a file that has others. No running cluster is needed."
     },
     subcommands = {
       ServiceStarterCommand.class,

@@ -73,7 +73,12 @@ final class EthereumStarterCommand extends StarterCommand {
   private boolean hasRemoteSigner;
 
   @Override
-  Starter createStarter() {
+  String usualName() {
+    return "validator";
+  }
+
+  @Override
+  Starter createStarter(StarterNames names) {
     ServiceUnit validator = ServiceUnit.parse("--unit", unitName);
     ServiceUnit beacon = ServiceUnit.parse("--beacon-unit", beaconName);
     ServiceUnit execution = ServiceUnit.parse("--execution-unit", executionName);
@@ -83,8 +88,17 @@ final class EthereumStarterCommand extends StarterCommand {
       throw OptionValues.invalid(
           "--genesis-time", String.valueOf(genesisTime), "a past time in seconds since 1970");
     }
+    String service = names.main(usualName());
+    String followers = names.part("followers");
     TemplateValues values =
         new TemplateValues()
+            .put("validator", service)
+            .put("single", service)
+            .put("followers", followers)
+            .put("follower", names.part("follower"))
+            .put("execution", names.part("execution"))
+            .put("beacon", names.part("beacon"))
+            .put("block-attribute", names.isNamed() ? names.part("block-time") : null)
             .put("agent", validator.agent())
             .put("beacon-agent", beacon.agent())
             .put("execution-agent", execution.agent())
@@ -99,7 +113,7 @@ final class EthereumStarterCommand extends StarterCommand {
     return new Starter(
         "ethereum",
         "validator",
-        "validator",
+        new ServiceLayout(service, List.of(service, followers), null),
         values,
         List.of(
             "Check that your network has the genesis time "

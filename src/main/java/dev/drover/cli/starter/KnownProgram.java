@@ -30,7 +30,7 @@ enum KnownProgram {
    *
    * @param checkUrl the page that each node requests from its own service; null if there is none
    */
-  static void addChecks(TemplateValues values, ServiceUnit unit, @Nullable String checkUrl) {
+  static void addChecks(TemplateValues values, Program unit, @Nullable String checkUrl) {
     Optional<Integer> checkedPort =
         Optional.ofNullable(checkUrl).flatMap(CheckEndpoint::parseUrl).map(CheckEndpoint::port);
     Optional<KnownProgram> program = find(unit);
@@ -45,19 +45,19 @@ enum KnownProgram {
   }
 
   /** Returns the port at which clients usually reach a unit's program. */
-  static Optional<Integer> usualPortOf(ServiceUnit unit) {
+  static Optional<Integer> usualPortOf(Program unit) {
     return find(unit).map(program -> program.port);
   }
 
-  private static Optional<KnownProgram> find(ServiceUnit unit) {
-    return Stream.of(values()).filter(each -> each.unit.equals(unit.name())).findFirst();
+  private static Optional<KnownProgram> find(Program unit) {
+    return Stream.of(values()).filter(each -> unit.equals(new ServiceUnit(each.unit, false))).findFirst();
   }
 
   /**
    * A program that listens at one address of the node may well share the port. The check of the
    * configuration holds it for a moment, and may then be listed without a name.
    */
-  private static String checkThatIsFree(ServiceUnit unit, int port) {
+  private static String checkThatIsFree(Program unit, int port) {
     return "! ss -Hltnp | grep -E ' (0.0.0.0|\\*|\\[::\\]):%d .*users:' | grep -vw %s >&2"
         .formatted(port, unit.name());
   }

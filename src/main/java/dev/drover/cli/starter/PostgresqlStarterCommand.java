@@ -53,14 +53,25 @@ final class PostgresqlStarterCommand extends StarterCommand {
   @Mixin private AddressOptions addressOptions = new AddressOptions();
 
   @Override
-  Starter createStarter() {
+  String usualName() {
+    return "db";
+  }
+
+  @Override
+  Starter createStarter(StarterNames names) {
     if (version < OLDEST_VERSION) {
       throw OptionValues.invalid(
           "--major-version", String.valueOf(version), OLDEST_VERSION + " or later");
     }
     FloatingAddress primary = FloatingAddress.parse(address);
+    String database = names.main(usualName());
+    String clone = database + "-clone";
     TemplateValues values =
         new TemplateValues()
+            .put("db", database)
+            .put("promoted-once", database)
+            .put("single", names.part("address"))
+            .put("promotion-score", "master-" + database)
             .put("bindir", "/usr/lib/postgresql/" + version + "/bin")
             .put("pgdata", "/etc/postgresql/" + version + "/main")
             .put("endpoint", primary.withPort(PORT))
@@ -68,10 +79,11 @@ final class PostgresqlStarterCommand extends StarterCommand {
             .put(
                 "rejoin-source",
                 "host=" + primary.ip() + " user=replicator passfile=/var/lib/postgresql/.pgpass");
-    List<String> preparations = new ArrayList<>(addressOptions.addTo(values, address));
+    List<String> preparations = new ArrayList<>(addressOptions.addTo(values, names, address));
     preparations.add("Set up replication: see " + manual("postgresql.md"));
     findChosenMode().ifPresent(mode -> values.put("replication", mode));
-    return new Starter("postgresql", "postgresql", "db-clone", values, preparations);
+    ServiceLayout layout = new ServiceLayout(clone, List.of(clone), clone);
+    return new Starter("postgresql", "postgresql", layout, values, preparations);
   }
 
   private Optional<String> findChosenMode() {

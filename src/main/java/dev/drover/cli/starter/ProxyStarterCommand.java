@@ -44,14 +44,21 @@ final class ProxyStarterCommand extends StarterCommand {
   }
 
   @Override
-  Starter createStarter() {
+  String usualName() {
+    return "proxy";
+  }
+
+  @Override
+  Starter createStarter(StarterNames names) {
     ServiceUnit unit = ServiceUnit.parse("--unit", unitName);
     TemplateValues values =
         new TemplateValues()
-            .put("unit", unit.resourceName())
+            .put("proxies", names.main("proxies"))
+            .put("unit", names.isNamed() ? names.part("unit") : unit.resourceName())
+            .put("single", names.part("address"))
             .put("agent", unit.agent())
             .put("check-url", OptionValues.url("--check-url", checkUrl));
-    List<String> preparations = new ArrayList<>(addressOptions.addTo(values, address));
+    List<String> preparations = new ArrayList<>(addressOptions.addTo(values, names, address));
     KnownProgram.addChecks(values, unit, checkUrl);
     // The page of a check often has a port of its own, which says nothing about the clients.
     KnownProgram.usualPortOf(unit)
@@ -60,6 +67,8 @@ final class ProxyStarterCommand extends StarterCommand {
     preparations.add(
         "Let the proxy listen on all addresses, because it also runs on a node without the address.");
     preparations.add(ServiceUnit.describeHandingOver(List.of(unit)));
-    return new Starter("proxy", "proxy", "address", values, preparations);
+    ServiceLayout layout =
+        new ServiceLayout(names.part("address"), List.of(names.main("proxies")), null);
+    return new Starter("proxy", "proxy", layout, values, preparations);
   }
 }

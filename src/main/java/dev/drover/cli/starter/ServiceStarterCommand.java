@@ -4,7 +4,6 @@ import dev.drover.cli.common.UsageException;
 import dev.drover.format.configuration.CheckEndpoint;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -14,16 +13,20 @@ import picocli.CommandLine.Option;
 /** Implements {@code drover config init service}. */
 @Command(
     name = "service",
-    description = "Write a starter for any systemd service, with an optional address and disk.",
+    description =
+        "Write a starter for a systemd service, a timer or a Compose project, with an optional address and disk.",
     footer =
         "  drover config init service --unit gitea --address 192.0.2.10/24 --output-dir ./gitea"
             + StarterCommand.EXAMPLE_PAIR)
 final class ServiceStarterCommand extends StarterCommand {
+  private static final String UNIT = "--unit";
+
   @Option(
-      names = "--unit",
+      names = UNIT,
       paramLabel = "NAME",
       required = true,
-      description = "The systemd service.")
+      description =
+          "The systemd service, a timer as NAME.timer, or a Compose project as compose:DIRECTORY.")
   private String unitName = "";
 
   @Option(
@@ -41,63 +44,93 @@ final class ServiceStarterCommand extends StarterCommand {
       description = "A page that each node requests from its own service, to notice that it hangs.")
   private @Nullable String checkUrl;
 
-  @Option(
-      names = "--disk",
-      paramLabel = "DEVICE",
-      description =
-          "A shared disk with the service's data, such as /dev/disk/by-label/data, UUID=ID or HOST:/PATH.")
-  private @Nullable String disk;
-
-  @Option(
-      names = "--mount-point",
-      paramLabel = "DIR",
-      description = "Where the active node mounts the disk.")
-  private @Nullable String mountPoint;
-
-  @Option(
-      names = "--fstype",
-      paramLabel = "TYPE",
-      description = "The file system on the disk (default: ext4).")
-  private @Nullable String fileSystem;
+  @Mixin private DiskOptions diskOptions = new DiskOptions();
 
   @Override
-  Starter createStarter() {
-    ServiceUnit unit = ServiceUnit.parse("--unit", unitName);
-    TemplateValues values =
-        new TemplateValues()
-            .put("unit", unit.resourceName())
-            .put("agent", unit.agent())
-            .put("check-url", OptionValues.url("--check-url", checkUrl));
-    List<String> preparations = new ArrayList<>(addressOptions.addTo(values, address));
-    KnownProgram.addChecks(values, unit, checkUrl);
-    if (address != null) {
-      values.put("endpoint", findEndpoint(unit, FloatingAddress.parse(address)).orElse(null));
-    }
-    if (address == null) {
-      preparations.add(
-          "The service has no address. Let a load balancer ask each node for /resources/%s/active: see %s"
-              .formatted(unit.resourceName(), manual("proxy.md")));
-    }
-    preparations.add(ServiceUnit.describeHandingOver(List.of(unit)));
-    if (disk != null && mountPoint != null) {
-      String type = OptionValues.name("--fstype", Objects.requireNonNullElse(fileSystem, "ext4"));
-      values
-          .put("device", SharedDisk.parse(disk, type))
-          .put("mount-point", OptionValues.absolutePath("--mount-point", mountPoint))
-          .put("fstype", type);
-      preparations.add("On every node, unmount the shared disk, and remove it from /etc/fstab.");
-    } else if (disk != null || mountPoint != null || fileSystem != null) {
-      throw new UsageException(
-          "found an incomplete disk, expected both `--disk` and `--mount-point`");
-    }
-    return new Starter("service", "service", "service", values, preparations);
+  String usualName() {
+    return readProgram().resourceName();
   }
 
-  private Optional<String> findEndpoint(ServiceUnit unit, FloatingAddress clients) {
+  @Override
+  void checkNodes(List<String> nodes) {
+    if (diskOptions.isReplicated() && nodes.size() != 2) {
+      throw new UsageException(
+          "found the nodes `%s`, expected the two between which DRBD replicates%nhint: name them with `--on`"
+              .formatted(String.join(", ", nodes)));
+    }
+  }
+
+  @Override
+  Starter createStarter(StarterNames names) {
+    Program program = readProgram();
+    TemplateValues values =
+        new TemplateValues()
+            .put("agent", program.agent())
+            .put("check-url", OptionValues.url("--check-url", checkUrl));
+    List<String> preparations = new ArrayList<>(addressOptions.addTo(values, names, address));
+    preparations.add(addProgram(values, program));
+    preparations.addAll(diskOptions.addTo(values, names));
+    KnownProgram.addChecks(values, program, checkUrl);
+    if (address != null) {
+      values.put("endpoint", findEndpoint(program, FloatingAddress.parse(address)).orElse(null));
+    }
+
+    String service = names.main("service");
+    String unit = nameUnit(values, names, program);
+    values.put("unit", unit).put("single", service);
+    if (address == null && !values.has("timer")) {
+      values.setFlag("balanced");
+      preparations.add(
+          0,
+          "The service has no address. Let a load balancer ask each node for /resources/%s/active: see %s"
+              .formatted(unit, manual("proxy.md")));
+    }
+    if (!diskOptions.isReplicated()) {
+      return new Starter("service", "service", ServiceLayout.of(service), values, preparations);
+    }
+    String disk = names.part("disk-clone");
+    ServiceLayout layout = new ServiceLayout(service, List.of(service, disk), disk);
+    return new Starter("service", Starter.FEATURE_FOR_ANY_NODE, layout, values, preparations);
+  }
+
+  private Program readProgram() {
+    return unitName.startsWith(ComposeProject.PREFIX)
+        ? ComposeProject.parse(UNIT, unitName)
+        : ServiceUnit.parseServiceOrTimer(UNIT, unitName);
+  }
+
+  /** Adds what is special about a program, and returns how the operator hands it over. */
+  private String addProgram(TemplateValues values, Program program) {
+    if (program instanceof ComposeProject project) {
+      values.put("kind", "A Compose project").put("directory", project.directory());
+      return ComposeProject.describeHandingOver(List.of(project));
+    }
+    ServiceUnit unit = (ServiceUnit) program;
+    values.put("kind", "A systemd service");
+    if (unit.isTimer()) {
+      if (checkUrl != null || address != null) {
+        throw new UsageException(
+            "found a timer, expected neither `--check-url` nor `--address`, because its job runs only at times");
+      }
+      values.setFlag("timer");
+    }
+    return ServiceUnit.describeHandingOver(List.of(unit));
+  }
+
+  /** A named service needs no group if it has neither an address nor a disk. */
+  private static String nameUnit(TemplateValues values, StarterNames names, Program program) {
+    if (names.isNamed() && !values.has("ip") && !values.has("device")) {
+      return names.main(program.resourceName());
+    }
+    values.setFlag("group");
+    return names.isNamed() ? names.part("unit") : program.resourceName();
+  }
+
+  private Optional<String> findEndpoint(Program program, FloatingAddress clients) {
     return Optional.ofNullable(checkUrl)
         .flatMap(CheckEndpoint::parseUrl)
         .map(url -> atAddress(url, clients))
-        .or(() -> KnownProgram.usualPortOf(unit).map(port -> clients.withPage(port, "/")));
+        .or(() -> KnownProgram.usualPortOf(program).map(port -> clients.withPage(port, "/")));
   }
 
   /** A certificate does not name the address, and a query may contain a secret. */

@@ -3,17 +3,17 @@ package dev.drover.cli.starter;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UsageException;
+import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
+import dev.drover.format.yaml.YamlAppender;
 import dev.drover.loading.DefaultScheduler;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,39 +27,22 @@ abstract class StarterCommand implements Callable<Integer> {
       " --node node1,node2 --ipmi node1=admin@192.0.2.201 --ipmi node2=admin@192.0.2.202";
 
   @Option(
-      names = {"--node", "--nodes"},
-      paramLabel = "NAME",
-      split = ",",
-      required = true,
-      description = "The two or three members that run the service, as named in `cluster init`.")
-  private List<String> nodes = List.of();
-
-  @Option(
-      names = "--witness",
-      paramLabel = "NAME",
-      description = "The witness of two nodes, if they have one.")
-  private @Nullable String witness;
-
-  @Option(
-      names = "--cluster",
-      paramLabel = "NAME",
-      description = "The name of the cluster, if the file should state it.")
-  private @Nullable String cluster;
-
-  @Mixin private DeviceOptions devices = new DeviceOptions();
-
-  @Option(
-      names = "--ask-passwords",
+      names = "--add",
+      paramLabel = "FILE",
       description =
-          "Ask for the passwords of the devices, and store them in the secrets directory of this machine. Without a terminal, read a line for each from standard input.")
-  private boolean asksForPasswords;
+          "Add the service to this cluster file, on its nodes and with its devices, and write its tests into NAME.feature beside it.")
+  private @Nullable Path existingFile;
 
   @Option(
-      names = "--output-dir",
-      paramLabel = "DIR",
+      names = StarterNames.OPTION,
+      paramLabel = "NAME",
       description =
-          "The directory for cluster.yaml and cluster.feature (default: the current one).")
-  private Path folder = Path.of("");
+          "The name of the service, with which those of its parts begin, as in NAME-address (default with --add: that of its unit, or db, proxy or validator).")
+  private @Nullable String name;
+
+  @Mixin private PlacementOptions placement = new PlacementOptions();
+
+  @Mixin private NewClusterOptions newCluster = new NewClusterOptions();
 
   @Option(
       names = "--force",
@@ -70,12 +53,18 @@ abstract class StarterCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
   /** Checks the options of this kind of service, and describes its starter. */
-  abstract Starter createStarter();
+  abstract Starter createStarter(StarterNames names);
+
+  /** Returns the name of the service beside others, unless the user chooses one. */
+  abstract String usualName();
 
   /** Whether the service must never run twice, so that even a pair needs fencing devices. */
   boolean needsFencing() {
     return true;
   }
+
+  /** Rejects the nodes of the service, if they do not suit its options. */
+  void checkNodes(List<String> nodes) {}
 
   /** Returns why the options do not suit a pair whose devices fail with their machines, if so. */
   Optional<String> findMistakeWithDependentDevices() {
@@ -92,103 +81,91 @@ abstract class StarterCommand implements Callable<Integer> {
   }
 
   @Override
-  public final Integer call() throws IOException {
-    Starter starter = createStarter();
-    StarterMachines machines =
-        new StarterMachines(
-            nodes, Stream.ofNullable(witness).toList(), devices.read(), devices.usesWatchdogs());
-    machines.check(needsFencing());
-    TemplateValues values = starter.values().put("service", starter.service());
-    machines.addTo(values);
-    if (cluster != null) {
-      values.put("cluster", OptionValues.name("--cluster", cluster));
+  public final Integer call() throws IOException, InputException {
+    PrintWriter err = spec.commandLine().getErr();
+    if (existingFile == null) {
+      placement.requireNoRelations();
+      Starter starter = createStarter(new StarterNames(name));
+      write(starter, newCluster.read(needsFencing(), err));
+    } else {
+      newCluster.requireAbsent(spec.commandLine().getParseResult());
+      String service = name == null ? usualName() : name;
+      Starter starter = createStarter(new StarterNames(service));
+      write(starter, new ExistingClusterFile(existingFile, service, err));
     }
-    List<Path> secretFiles = asksForPasswords ? machines.secretFiles() : List.of();
-    StarterFiles.requireUnused(
-        List.of(clusterFile(), featureFile()),
-        "move it away, or choose another directory with `--output-dir`");
-    StarterFiles.requireUnused(secretFiles, "omit `--ask-passwords` to keep using it");
+    return ExitCode.OK.number();
+  }
+
+  private void write(Starter starter, Destination destination) throws IOException, InputException {
+    TemplateValues values = starter.values().put("service", starter.layout().service());
+    List<String> nodes = placement.selectNodes(destination);
+    checkNodes(nodes);
+    placement.addTo(starter, destination, nodes);
+    destination.admit(starter, nodes, needsFencing());
+
+    StarterReview review = destination.review(fillClusterFile(starter, destination));
+    Optional<String> crowded = destination.findGroupToAvoid(review);
+    if (crowded.isPresent()) {
+      values.put("avoided-group", crowded.get());
+      review = destination.review(fillClusterFile(starter, destination));
+    }
+    List<String> mistakes = findMistakes(review, destination);
+    review.suppressions().forEach(values::setFlag);
+    FeatureValues.addTo(values, destination.clusterFile(), review.configuration(), nodes);
+    List<String> written =
+        destination.write(
+            fillClusterFile(starter, destination),
+            Template.FEATURE.fill(destination.featureTemplateOf(starter), values));
 
     PrintWriter err = spec.commandLine().getErr();
-    StarterReview review = new StarterReview(fillClusterFile(starter), machines.devices(), err);
-    List<String> mistakes = new ArrayList<>(review.mistakes());
-    if (machines.isPair() && review.hasDependentDevices()) {
-      findMistakeWithDependentDevices().ifPresent(mistakes::add);
-    }
-    if (!mistakes.isEmpty() && !acceptsFindings) {
-      mistakes.forEach(mistake -> Diagnostics.error(err, mistake));
-      throw new UsageException(
-          "nothing was written\nhint: correct the options, or use `--force` to write the files anyway");
-    }
-    review.suppressions().forEach(values::setFlag);
-    StarterFiles.create(
-        Map.of(
-            clusterFile(),
-            fillClusterFile(starter),
-            featureFile(),
-            Template.FEATURE.fill(starter.featureTemplate(), values)),
-        PasswordPrompt.askFor(secretFiles, err));
-
     mistakes.forEach(mistake -> Diagnostics.warning(err, mistake));
     review.describeSuppressions().forEach(warning -> Diagnostics.warning(err, warning));
     review.describeUncheckedAgents().forEach(warning -> Diagnostics.warning(err, warning));
     PrintWriter out = spec.commandLine().getOut();
-    Stream.concat(Stream.of(clusterFile(), featureFile()), secretFiles.stream())
-        .forEach(file -> out.println("Created " + file));
+    written.forEach(out::println);
     out.printf("%nNext:%n");
-    nextSteps(starter, machines).forEach(step -> out.println("  - " + step));
-    return ExitCode.OK.number();
+    nextSteps(starter, destination).forEach(step -> out.println("  - " + step));
   }
 
-  private static String fillClusterFile(Starter starter) {
-    return "# yaml-language-server: $schema="
-        + manual("schema/cluster.schema.json").toUri()
-        + "\n#\n"
-        + Template.CLUSTER_FILE.fill(starter.clusterTemplate(), starter.values());
+  private static String fillClusterFile(Starter starter, Destination destination)
+      throws InputException {
+    return YamlAppender.append(
+        destination.textWith(starter),
+        destination.clusterFile().toString(),
+        Template.CLUSTER_FILE.fill("placement", starter.values()),
+        "constraints",
+        List.of());
   }
 
-  private List<String> nextSteps(Starter starter, StarterMachines machines) {
+  /** Returns the mistakes that the user has accepted, and rejects any others. */
+  private List<String> findMistakes(StarterReview review, Destination destination) {
+    List<String> mistakes = new ArrayList<>(review.mistakes());
+    if (destination.isPair() && review.hasDependentDevices()) {
+      findMistakeWithDependentDevices().ifPresent(mistakes::add);
+    }
+    if (!mistakes.isEmpty() && !acceptsFindings) {
+      mistakes.forEach(mistake -> Diagnostics.error(spec.commandLine().getErr(), mistake));
+      throw new UsageException(
+          "nothing was written\nhint: correct the options, or use `--force` to write the files anyway");
+    }
+    return mistakes;
+  }
+
+  private static List<String> nextSteps(Starter starter, Destination destination) {
+    String clusterFile = ShellCommand.quote(destination.clusterFile().toString());
     List<String> steps = new ArrayList<>();
-    steps.add("Test the file: drover test --strict " + quote(featureFile()));
+    steps.add(
+        "Test the file: drover test --strict "
+            + ShellCommand.quote(destination.featureFile().toString()));
     steps.add(
         "Try every fault: drover explore --strict --max-downtime %s %s"
-            .formatted(starter.maxDowntime(), quote(clusterFile())));
-    steps.add(
-        "Unless the cluster exists, create it with `drover cluster init`"
-            + (machines.isPair() ? " and its option `--reach`." : "."));
-    if (!asksForPasswords) {
-      machines
-          .secretFiles()
-          .forEach(file ->
-              steps.add(
-                  "On every node, store a device's secret as one line that only root can read: "
-                      + quote(file)));
-    } else if (!machines.secretFiles().isEmpty()) {
-      Path secrets = devices.secretsFolder();
-      steps.add(
-          "Copy the secrets to every other node: scp -rp %s root@NODE:%s"
-              .formatted(quote(secrets), quote(secrets.resolveSibling(""))));
-    }
-    if (machines.hasWatchdogs()) {
-      steps.add(
-          "On every node but a witness, add `watchdog: /dev/watchdog` to site.yaml, and restart the daemon: see "
-              + manual("fencing.md"));
-    }
+            .formatted(starter.maxDowntime(), clusterFile));
+    steps.addAll(destination.preparations());
     steps.addAll(starter.preparations());
-    steps.add("Apply the file: drover config apply " + quote(clusterFile()) + " --wait");
-    steps.add("Rehearse a switchover: drover resource switchover " + starter.service());
+    steps.add("Apply the file: drover config apply " + clusterFile + " --wait");
+    if (!starter.values().has("hosts")) {
+      steps.add("Rehearse a switchover: drover resource switchover " + starter.layout().service());
+    }
     return steps;
-  }
-
-  private Path clusterFile() {
-    return folder.resolve("cluster.yaml");
-  }
-
-  private Path featureFile() {
-    return folder.resolve("cluster.feature");
-  }
-
-  private static String quote(Path path) {
-    return ShellCommand.quote(path.toString());
   }
 }

@@ -62,20 +62,23 @@ record StarterMachines(
     return devices.stream().flatMap(device -> device.secretFiles().stream()).toList();
   }
 
-  void addTo(TemplateValues values) {
-    // Of equal nodes, a service begins on the one whose name comes first, character by character.
+  /**
+   * Gives the templates the machines.
+   *
+   * @param first the node on which the service begins
+   */
+  void addTo(TemplateValues values, String first) {
     List<String> sorted = nodes.stream().sorted().toList();
     values
         .putList("nodes", sorted)
-        .putList("witnesses", witnesses)
-        .put("first", sorted.get(0))
-        .put("second", sorted.get(1))
-        .putList("others", sorted.subList(1, sorted.size()));
-    if (!devicesOf(sorted.get(0)).isEmpty()) {
-      values.putList("devices-of-first", namesOf(devicesOf(sorted.get(0))));
+        .putList("witnesses", witnesses);
+    if (!devicesOf(first).isEmpty()) {
+      values.putList("devices-of-first", namesOf(devicesOf(first)));
     }
     if (hasWatchdogs || !devices.isEmpty()) {
       values.setFlag("fencing");
+      // Only the first service of a file gets a priority, which decides who survives a split.
+      values.setFlag("favoured");
     }
     if (hasWatchdogs) {
       sorted.forEach(node -> values.addRow("watchdogs").put("node", node));

@@ -18,12 +18,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import dev.drover.format.InputException.InputProblem;
+import dev.drover.model.config.Configuration;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Runs the checks of {@code cluster verify} on a starter before it is written. */
+/** Judges the findings of {@code cluster verify} for a starter before it is written. */
 final class StarterReview {
   /** The findings that only other hardware can remove, with the way to remove them. */
   private static final Map<String, String> HARDWARE_REMEDIES =
@@ -36,39 +40,68 @@ final class StarterReview {
   private final Map<String, List<Finding>> hardwareFindings = new TreeMap<>();
   private final List<String> mistakes = new ArrayList<>();
   private final Set<String> uncheckedAgents = new TreeSet<>();
+  private final Configuration configuration;
+  private final Verification verification;
 
-  StarterReview(String clusterFile, List<StarterDevice> devices, PrintWriter err) {
-    Supplier<Scheduler> scheduler = SchedulerLoader.loadInBackground(null, err);
-    ClusterState state = read(clusterFile);
-    LocalAgents agents = LocalAgents.inUsualFolders();
-    for (StarterDevice device : devices) {
-      mistakes.addAll(device.findMissingParameters());
-      if (!agents.isInstalled(device.agentId())) {
-        uncheckedAgents.add(device.agent());
-      }
-    }
-    Observations observations = LocalObservations.collect(state.configuration(), agents);
-    Instant now = Instant.now();
-    Verification verification =
-        Verification.of(scheduler.get().decide(state, now), state, now, observations, List.of());
-    for (Finding finding : verification.findings()) {
-      if (HARDWARE_REMEDIES.containsKey(finding.check())) {
-        hardwareFindings.computeIfAbsent(finding.check(), first -> new ArrayList<>()).add(finding);
-      } else {
-        mistakes.add(
-            describe(List.of(finding))
-                + (finding.remedy().isEmpty() ? "" : "\nhint: " + finding.remedy()));
-      }
-    }
+  private StarterReview(String text, StarterVerifier verifier, Consumer<InputProblem> onWarning) {
+    ClusterState state = StarterVerifier.read(text, onWarning);
+    configuration = state.configuration();
+    verification = verifier.verify(state);
   }
 
-  private ClusterState read(String clusterFile) {
-    try {
-      return ClusterFileReader.readNew(
-          clusterFile, "the starter", mistake -> mistakes.add(mistake.toString()));
-    } catch (InputException invalid) {
-      throw new UsageException(String.join("\n", Diagnostics.messages(invalid.withoutPositions())));
+  /** Reviews a new file, which can suppress what its hardware causes. */
+  static StarterReview ofNewFile(
+      String text, List<StarterDevice> devices, StarterVerifier verifier) {
+    List<InputProblem> ignoredKeys = new ArrayList<>();
+    StarterReview review = new StarterReview(text, verifier, ignoredKeys::add);
+    ignoredKeys.forEach(problem -> review.mistakes.add(problem.toString()));
+    for (StarterDevice device : devices) {
+      review.mistakes.addAll(device.findMissingParameters());
+      if (!verifier.isInstalled(device.agentId())) {
+        review.uncheckedAgents.add(device.agent());
+      }
     }
+    for (Finding finding : review.verification.findings()) {
+      if (HARDWARE_REMEDIES.containsKey(finding.check())) {
+        review
+            .hardwareFindings
+            .computeIfAbsent(finding.check(), first -> new ArrayList<>())
+            .add(finding);
+      } else {
+        review.addMistake(finding);
+      }
+    }
+    return review;
+  }
+
+  /** Reviews a file with a further service, which is blamed only for the new findings. */
+  static StarterReview ofAddition(String text, Verification before, StarterVerifier verifier) {
+    StarterReview review = new StarterReview(text, verifier, ofEarlierServices -> {});
+    review.verification.findingsSince(before).forEach(review::addMistake);
+    return review;
+  }
+
+  /** Returns the findings of a verification, including the suppressed ones. */
+  static Stream<Finding> allFindings(Verification verification) {
+    return Stream.concat(
+        verification.findings().stream(),
+        verification.suppressed().stream().map(Verification.Suppressed::finding));
+  }
+
+  private void addMistake(Finding finding) {
+    mistakes.add(
+        describe(List.of(finding))
+            + (finding.remedy().isEmpty() ? "" : "\nhint: " + finding.remedy()));
+  }
+
+  Configuration configuration() {
+    return configuration;
+  }
+
+  /** Whether each member would get one group, and nothing says whether they may share a node. */
+  boolean hasCrowdedGroups() {
+    return verification.findings().stream()
+        .anyMatch(finding -> finding.check().equals("groups-share-node"));
   }
 
   /** Returns the ids of the findings that the starter must suppress. */
@@ -78,8 +111,9 @@ final class StarterReview {
 
   /** Whether a node can be fenced only by a device that fails with its machine. */
   boolean hasDependentDevices() {
-    return hardwareFindings.containsKey("fencing-shares-power")
-        || hardwareFindings.containsKey("fencing-needs-host");
+    return allFindings(verification)
+        .map(Finding::check)
+        .anyMatch(Set.of("fencing-shares-power", "fencing-needs-host")::contains);
   }
 
   /** Returns a warning for each suppression. */

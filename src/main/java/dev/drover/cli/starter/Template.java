@@ -86,8 +86,7 @@ enum Template {
   private String quote(String text) {
     return switch (this) {
       case CLUSTER_FILE -> YamlNodes.formatText(text);
-      // Features get only the names of nodes and resources, which cannot contain quotation marks.
-      case FEATURE -> '"' + text + '"';
+      case FEATURE -> '"' + text.replace("\"", "\\\"") + '"';
     };
   }
 

@@ -60,9 +60,9 @@ abstract class ValidatorStarterCommand extends StarterCommand {
     private int port = 9000;
 
     @Override
-    Starter createStarter() {
+    Starter createStarter(StarterNames names) {
       return createFor(
-          "icon", KeyFormat.ICON, OptionValues.localUrl("--rpc-port", port, "/api/v3"));
+          names, "icon", KeyFormat.ICON, OptionValues.localUrl("--rpc-port", port, "/api/v3"));
     }
   }
 
@@ -81,13 +81,18 @@ abstract class ValidatorStarterCommand extends StarterCommand {
     private int port = 26_657;
 
     @Override
-    Starter createStarter() {
+    Starter createStarter(StarterNames names) {
       return createFor(
-          "cometbft", KeyFormat.COMETBFT, OptionValues.localUrl("--rpc-port", port, "/status"));
+          names, "cometbft", KeyFormat.COMETBFT, OptionValues.localUrl("--rpc-port", port, "/status"));
     }
   }
 
-  final Starter createFor(String chain, KeyFormat keyFormat, String blockUrl) {
+  @Override
+  final String usualName() {
+    return "validator";
+  }
+
+  final Starter createFor(StarterNames names, String chain, KeyFormat keyFormat, String blockUrl) {
     TemplateValues values = new TemplateValues().put("chain", chain).put("block-url", blockUrl);
     ClientRoles roles = new ClientRoles(values);
     roles.add("--unit", unitName, "");
@@ -97,8 +102,16 @@ abstract class ValidatorStarterCommand extends StarterCommand {
     List<String> preparations = new ArrayList<>();
     preparations.add(keyOptions.describePreparation());
     preparations.addAll(roles.describePreparations());
-    preparations.addAll(addressOptions.addTo(values, address));
-    return new Starter(
-        "validator", "validator", address == null ? "validator" : "signer", values, preparations);
+    preparations.addAll(addressOptions.addTo(values, names, address));
+    String validator = names.main(usualName());
+    String service = address == null ? validator : names.part("signer");
+    String follower = names.part("follower");
+    values
+        .put("validator", validator)
+        .put("single", service)
+        .put("follower", follower)
+        .put("block-attribute", names.isNamed() ? names.part("block-time") : null);
+    ServiceLayout layout = new ServiceLayout(service, List.of(service, follower), null);
+    return new Starter("validator", "validator", layout, values, preparations);
   }
 }

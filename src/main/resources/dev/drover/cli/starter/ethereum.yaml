@@ -8,20 +8,28 @@ options:
 %include nodes.yaml
 
 resources:
-  - clone: followers
+  - clone: ${followers}
     # A service restarts on its node once. After its second failure within an hour, the validator moves.
+    %unless instances
     options: {migration-threshold: 2, failure-timeout: 1h}
+    %end
+    %if instances
+    options: {migration-threshold: 2, failure-timeout: 1h, clone-max: ${instances}}
+    %end
     of:
-      group: follower
+      group: ${follower}
       members:
-        - primitive: execution
+        - primitive: ${execution}
           agent: ${execution-agent}
-        - primitive: beacon
+        - primitive: ${beacon}
           agent: ${beacon-agent}
           checks:
             block:
               http: ${block-url}
               block-time: ethereum
+              %if block-attribute
+              attribute: ${block-attribute}
+              %end
               # These two must be the values of your network, here and below.
               genesis-time: ${genesis-time}
               slot-length: 12s
@@ -29,10 +37,12 @@ resources:
               advances-within: 2min
               startup: 10min
 
-  - primitive: validator
+  - primitive: ${validator}
     agent: ${agent}
     options:
+      %if favoured
       priority: 10
+      %end
       migration-threshold: 2
       failure-timeout: 1h
       # One epoch of 384 s, in which a key votes once, and 12 s for the difference between the clocks.
@@ -50,6 +60,9 @@ resources:
       lag:
         http: ${block-url}
         block-time: ethereum
+        %if block-attribute
+        attribute: ${block-attribute}
+        %end
         genesis-time: ${genesis-time}
         slot-length: 12s
         interval: 4s
@@ -65,4 +78,4 @@ resources:
 
 constraints:
   # There is no order: the validator client waits for its beacon node, and need not restart with it.
-  - {colocate: validator, with: followers, score: INFINITY}
+  - {colocate: ${validator}, with: ${followers}, score: INFINITY}

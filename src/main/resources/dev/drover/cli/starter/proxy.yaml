@@ -16,10 +16,15 @@ options:
 %include nodes.yaml
 
 resources:
-  - clone: proxies
+  - clone: ${proxies}
     # After its third failure, a proxy pauses for ten minutes, unless it then runs nowhere.
     # With the default threshold, it would be retried after 10 s.
+    %unless instances
     options: {migration-threshold: 3, failure-timeout: 10min}
+    %end
+    %if instances
+    options: {migration-threshold: 3, failure-timeout: 10min, clone-max: ${instances}}
+    %end
     of:
       primitive: ${unit}
       agent: ${agent}
@@ -43,8 +48,10 @@ resources:
       # Without fencing, a stop that has failed is repeated only when that failure expires.
       failure-timeout: 5min
       %end
-      %if fencing
+      %if favoured
       priority: 10
+      %end
+      %if fencing
       failure-timeout: 10min
       %end
       %if endpoint
@@ -56,4 +63,4 @@ resources:
 %include levels.yaml
 
 constraints:
-  - {colocate: address, with: proxies, score: INFINITY}
+  - {colocate: ${address}, with: ${proxies}, score: INFINITY}

@@ -2,7 +2,7 @@ Feature: The validator fails over, and never signs twice
 
   Background:
     Given the cluster in "cluster.yaml"
-    And after every step, "validator" never signed twice
+    And after every step, ${validator} never signed twice
     When 1 minute passes
     Then ${service} runs on ${first}
 
@@ -13,7 +13,7 @@ Feature: The validator fails over, and never signs twice
   Scenario: No other machine signs while the chain is halted
     When the chain halts
     And node ${first} loses power
-    Then "validator" runs nowhere
+    Then ${validator} runs nowhere
     When the chain resumes
     And 10 minutes pass
-    Then "validator" was started
+    Then ${validator} was started

@@ -8,9 +8,14 @@ options:
 
 resources:
   %if ip
-  - group: signer
+  - group: ${service}
     # A failure counts for an hour. After the third on a node, the service moves.
+    %if favoured
     options: {priority: 10, failure-timeout: 1h}
+    %end
+    %unless favoured
+    options: {failure-timeout: 1h}
+    %end
     members:
       %include address.yaml
       %include validator.yaml
@@ -18,7 +23,7 @@ resources:
   %unless ip
   %include validator.yaml
   %end
-  - primitive: follower
+  - primitive: ${follower}
     agent: ${follower-agent}
     %if follower-directory
     parameters: {project_directory: ${follower-directory}}
@@ -26,12 +31,17 @@ resources:
     options: {failure-timeout: 1h}
     checks:
       # The client may need minutes to open its database.
+      %unless block-attribute
       block: {http: ${block-url}, block-time: ${chain}, interval: 5s, advances-within: 30s, startup: 10min}
+      %end
+      %if block-attribute
+      block: {http: ${block-url}, block-time: ${chain}, attribute: ${block-attribute}, interval: 5s, advances-within: 30s, startup: 10min}
+      %end
   %include devices.yaml
 %include levels.yaml
 
 constraints:
   # The two units use the same database, so they never share a machine. A failing follower does not move the validator.
-  - {colocate: follower, with: ${service}, score: -INFINITY, influence: false}
-  - {order: [stop follower, start ${service}], symmetrical: false}
-  - {order: [stop ${service}, start follower], symmetrical: false}
+  - {colocate: ${follower}, with: ${service}, score: -INFINITY, influence: false}
+  - {order: [stop ${follower}, start ${service}], symmetrical: false}
+  - {order: [stop ${service}, start ${follower}], symmetrical: false}

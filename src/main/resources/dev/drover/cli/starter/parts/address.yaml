@@ -1,4 +1,4 @@
-- primitive: address
+- primitive: ${address}
   agent: ocf:heartbeat:IPaddr2
   %if interface
   parameters: {ip: ${ip}, cidr_netmask: ${prefix-length}, nic: ${interface}}

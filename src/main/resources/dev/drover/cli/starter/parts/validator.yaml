@@ -1,11 +1,13 @@
-- primitive: validator
+- primitive: ${validator}
   agent: ${agent}
   %if directory
   parameters: {project_directory: ${directory}}
   %end
   options:
     %unless ip
+      %if favoured
     priority: 10
+      %end
     # A failure counts for an hour. After the third on a node, the service moves.
     failure-timeout: 1h
     %end
@@ -25,4 +27,9 @@
     %end
   checks:
     # A validator whose blocks stop, or fall behind those of the follower, has failed. A halted chain restarts nothing.
+    %unless block-attribute
     block: {http: ${block-url}, block-time: ${chain}, interval: 5s, advances-within: 30s, max-behind: 3min}
+    %end
+    %if block-attribute
+    block: {http: ${block-url}, block-time: ${chain}, attribute: ${block-attribute}, interval: 5s, advances-within: 30s, max-behind: 3min}
+    %end

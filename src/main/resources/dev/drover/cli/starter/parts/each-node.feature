@@ -1,0 +1,5 @@
+Examples:
+  | node |
+  %each each-node
+  | ${node} |
+  %end
