@@ -88,6 +88,16 @@ class StarterCommandTest {
           ethereum PAIR --genesis-time 1606824023000           | in seconds
           proxy --node a,b --witness c --address 192.0.2.10/24 | no fencing device for `a`
           service PAIR --unit signer --address 192.0.2.10/24   | [signer-without-handover]
+          service --unit web                                   | found no `--node`
+          SERVICE --needs db                                   | `--needs` without `--add`
+          SERVICE --on a,c                                     | found `c`, expected a node
+          service PAIR --unit docker-compose.yml               | --unit compose:/srv/wiki
+          service PAIR --unit compose:./wiki                   | the absolute path of a project's directory
+          service PAIR --unit job.timer --address 192.0.2.10/24 | found a timer
+          proxy PAIR --unit job.timer --address 192.0.2.10/24  | a systemd service
+          SERVICE --drbd r0                                    | both `--drbd` and `--mount-point`
+          SERVICE --drbd r0 --mount-point /srv --disk /dev/vdb | are not replicated
+          service --unit web --node a,b --drbd r0 --mount-point /srv --force | no fencing device for `a`
           SERVICE --disk /dev/sdb                              | both `--disk` and `--mount-point`
           SERVICE --disk /dev/sdb --mount-point srv            | an absolute path
           SERVICE --check-url 127.0.0.1:80                     | a URL such as

@@ -41,13 +41,17 @@ class StrictStartersTest {
         "postgresql --major-version 15 --replication strict" + ADDRESS,
         "postgresql --major-version 15 --continue-alone" + ADDRESS,
         "proxy" + ADDRESS + CHECK,
+        "service --unit gitea --drbd r0 --mount-point /var/lib/gitea --on ash,elm" + ADDRESS,
         "service --unit gitea --disk /dev/disk/by-label/gitea --mount-point /var/lib/gitea"
             + ADDRESS
             + CHECK);
   }
 
   static Stream<String> sampleOfKinds() {
-    return Sweeps.IS_EXHAUSTIVE ? kinds() : Stream.of("service --unit gitea" + ADDRESS);
+    return Sweeps.IS_EXHAUSTIVE
+        ? Stream.concat(
+            kinds(), Stream.of("service --unit report.timer", "service --unit compose:wiki"))
+        : Stream.of("service --unit gitea" + ADDRESS);
   }
 
   /** Returns names that are hard to sort, or that mean something in YAML. */
@@ -145,7 +149,7 @@ class StrictStartersTest {
         .isEqualTo(suppressions);
     CommandResult.run("cluster verify --strict", file).expect(0);
     assertThat(CommandResult.run("test --strict", folder).expect(0))
-        .containsPattern("[34] scenarios passed");
+        .containsPattern("[3457] scenarios passed");
     String nextStep = findAll("drover (explore --strict --max-downtime \\S+)", output).get(0);
     CommandResult.run(
             nextStep + " --threads 1 --time-limit 1h",
