@@ -88,11 +88,43 @@ export function latestOnly() {
 /** @type {(content: Content) => (Node | string)[]} */
 const flatten = (content) => (Array.isArray(content) ? content.flatMap(flatten) : content ? [content] : []);
 
+const LONGEST_PRESS_MS = 10_000;
+
 /**
- * Replaces the content of an element. The focus stays on the element with the same key.
+ * The element under the pressed mouse button or finger. A browser drops the click if it is replaced before the release.
+ * @type {{element: Node, limit: number} | undefined}
+ */
+let press;
+
+/** @type {Map<HTMLElement, Content[]>} */
+const postponedContents = new Map();
+
+function endPress() {
+  clearTimeout(press?.limit);
+  press = undefined;
+  // The click comes first.
+  setTimeout(() => [...postponedContents].forEach(([target, children]) => fill(target, ...children)));
+}
+
+addEventListener('pointerdown', ({button: pressedButton, target}) => {
+  if (pressedButton === 0 && target instanceof Node) {
+    clearTimeout(press?.limit);
+    press = {element: target, limit: setTimeout(endPress, LONGEST_PRESS_MS)};
+  }
+});
+addEventListener('pointerup', endPress);
+addEventListener('pointercancel', endPress);
+
+/**
+ * Replaces the content of an element, but not in the middle of a click on it. The focus stays on the element with the same key.
  * @type {(target: HTMLElement, ...children: Content[]) => void}
  */
 export function fill(target, ...children) {
+  if (press !== undefined && target.contains(press.element)) {
+    postponedContents.set(target, children);
+    return;
+  }
+  postponedContents.delete(target);
   const key = target.contains(document.activeElement) && document.activeElement?.getAttribute('data-key');
   target.replaceChildren(...flatten(children));
   const focused = key && target.querySelector(`[data-key="${CSS.escape(key)}"]`);

@@ -2,6 +2,7 @@ package dev.drover.cli.console;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.drover.simulator.page.HeadlessBrowser;
 import java.io.IOException;
@@ -69,6 +70,14 @@ public final class ConsolePage implements AutoCloseable {
   public void click(String selector, String text) throws IOException {
     waitFor(selector, text);
     browser.clickElement(find(selector, text));
+  }
+
+  /** Clicks like {@link #click}, and runs a script while the mouse button is down. */
+  void clickDuring(String script, String selector, String text) throws IOException {
+    waitFor(selector, text);
+    JsonNode point = browser.pressMouseOn(find(selector, text));
+    browser.evaluate(script);
+    browser.releaseMouse(point);
   }
 
   /** Returns how many elements lie wholly within the window, and are not covered by another one. */

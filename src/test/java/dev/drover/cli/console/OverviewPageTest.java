@@ -131,7 +131,10 @@ class OverviewPageTest extends FiveServiceCluster {
     run("node standby node2 --wait=1min");
     page.waitFor("#nodes .badge", "standby");
     page.click("#nodes h3 button", "node1");
-    page.click("#operations button", "Standby");
+    page.clickDuring(
+        "import('./inspector.js').then((view) => view.updateInspector())",
+        "#operations button",
+        "Standby");
     assertThat(page.waitFor("#preview", "drover node standby node1"))
         .startsWith("Every service would stop: shop, database, mail, queue and wiki.");
     page.screenshot("last-standby");

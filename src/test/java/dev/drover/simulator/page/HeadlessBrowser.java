@@ -138,6 +138,11 @@ public final class HeadlessBrowser implements AutoCloseable {
 
   /** Clicks the middle of the element that a JavaScript expression returns. */
   public void clickElement(String expression) throws IOException {
+    releaseMouse(pressMouseOn(expression));
+  }
+
+  /** Presses the mouse button in the middle of such an element, and returns that point. */
+  public JsonNode pressMouseOn(String expression) throws IOException {
     JsonNode middle =
         JSON.readTree(
             evaluate(
@@ -150,21 +155,28 @@ public final class HeadlessBrowser implements AutoCloseable {
                 })()\
                 """
                     .formatted(expression)));
-    for (String type : List.of("mousePressed", "mouseReleased")) {
-      call(
-          "Input.dispatchMouseEvent",
-          Map.of(
-              "type",
-              type,
-              "x",
-              middle.get("x"),
-              "y",
-              middle.get("y"),
-              "button",
-              "left",
-              "clickCount",
-              1));
-    }
+    sendMouseEvent("mousePressed", middle);
+    return middle;
+  }
+
+  public void releaseMouse(JsonNode point) throws IOException {
+    sendMouseEvent("mouseReleased", point);
+  }
+
+  private void sendMouseEvent(String type, JsonNode point) throws IOException {
+    call(
+        "Input.dispatchMouseEvent",
+        Map.of(
+            "type",
+            type,
+            "x",
+            point.get("x"),
+            "y",
+            point.get("y"),
+            "button",
+            "left",
+            "clickCount",
+            1));
   }
 
   /** Presses a key such as {@code Tab} or {@code ArrowDown}. */
