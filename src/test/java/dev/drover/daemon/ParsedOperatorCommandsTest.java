@@ -80,6 +80,10 @@ class ParsedOperatorCommandsTest {
     ClusterMessage.CommandResponse taken = cluster.sendCommand("policy-apply", rules);
     assertEquals(0, taken.exitCode(), taken::text);
     cluster.waitUntil("the new rules move web to a", () -> cluster.isRunning("web", "a"));
+    // A follower learns of a commit after the leader.
+    for (String member : List.of("a", "b")) {
+      cluster.waitUntil(member + " has the rules", () -> !snapshotOf(member).rules().isEmpty());
+    }
     assertEquals(snapshotOf("a").rules(), snapshotOf("b").rules());
   }
 

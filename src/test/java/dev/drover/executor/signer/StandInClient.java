@@ -6,8 +6,13 @@ import dev.drover.executor.ResourceProcessTag;
 import dev.drover.model.signer.DatabaseLayout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** A real process that keeps the files of a blockchain's client open. */
@@ -35,6 +40,18 @@ public final class StandInClient implements AutoCloseable {
     launcher.onExit().join();
     assertThat(line).containsOnlyDigits();
     client = ProcessHandle.of(Long.parseLong(line)).orElseThrow();
+    awaitSleep();
+  }
+
+  /** While a process replaces its program, the kernel shows an empty environment, so no mark. */
+  private void awaitSleep() throws IOException {
+    Path entry = Path.of("/proc", Long.toString(client.pid()));
+    Instant deadline = Instant.now().plusSeconds(60);
+    while (!Files.readString(entry.resolve("comm")).equals("sleep\n")
+        || Files.readAllBytes(entry.resolve("environ")).length == 0) {
+      assertThat(Instant.now()).as("the client sleeps").isBefore(deadline);
+      LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
+    }
   }
 
   /** Returns a script that opens the files which the real client has open in a data directory. */
