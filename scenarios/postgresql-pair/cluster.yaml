@@ -10,24 +10,18 @@ options:
   fencing-enabled: true
   x-suppress-fencing-shares-power:
     A machine has only its management controller. Give it two power supplies, or add a switched outlet as a second fencing level.
-  # `drover status` reports a failed check of a node. Nothing moves, because of `allow-unhealthy-nodes`.
-  node-health-strategy: migrate-on-red
-
-defaults:
-  # The database is retried only while no instance runs, so a failed rejoin beside a primary waits for you.
-  resource: {resource-stickiness: 10, migration-threshold: 5, allow-unhealthy-nodes: true}
-  operation: {timeout: 60s}
 
 nodes: [node1, node2]
 witnesses: []
 
 resources:
   - clone: db-clone
-    options: {promotable: true, notify: true}
+    options: {promotable: true, notify: true, resource-stickiness: 10}
     of:
       primitive: db
       agent: ocf:drover:pgsql-rejoin
       # A primary that keeps crashing is promoted again, because it may have commits that the standby lacks.
+      # A failed start is retried only while no instance runs, so a failed rejoin beside a primary waits for you.
       options: {migration-threshold: INFINITY}
       parameters:
         bindir: /usr/lib/postgresql/15/bin
@@ -41,20 +35,49 @@ resources:
         maxlag: 16777216
       operations:
         # A primary that has crashed is recovered and promoted again.
-        - {operation: monitor, interval: 3s, role: Promoted, on-fail: demote}
-        - {operation: monitor, interval: 4s, role: Unpromoted}
+        - {operation: monitor, interval: 3s, role: Promoted, on-fail: demote, timeout: 60s}
+        - {operation: monitor, interval: 4s, role: Unpromoted, timeout: 60s}
+        - {operation: monitor, interval: 0s, timeout: 60s}
+        - {operation: promote, timeout: 60s}
+        - {operation: notify, timeout: 60s}
+        - {operation: reload, timeout: 60s}
+        - {operation: stop, timeout: 60s}
         # These two include a crash recovery, which may take long. They do not hang for 24 h, because the agent fails them
         # after at most 150 s without progress.
         - {operation: start, timeout: 24h}
         - {operation: demote, timeout: 24h}
+      # `drover status` reports a failed check. Nothing restarts or moves.
+      checks:
+        db-streaming:
+          command: /usr/lib/ocf/lib/drover/pgsql-check streaming --datadir /var/lib/postgresql/15/main
+          interval: 5s
+          on-fail: report
+        db-lag:
+          command: /usr/lib/ocf/lib/drover/pgsql-check lag --datadir /var/lib/postgresql/15/main
+          interval: 5s
+          attribute: db-lag
+          on-fail: report
+        db-waiting-commits:
+          command: /usr/lib/ocf/lib/drover/pgsql-check waiting-commits --datadir /var/lib/postgresql/15/main
+          interval: 5s
+          expect: "0"
+          failures: 2
+          on-fail: report
 
   - primitive: address
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 10.90.0.100, cidr_netmask: 24}
     options:
+      resource-stickiness: 10
+      migration-threshold: 5
       failure-timeout: 1h
       # If other nodes get an answer here before a switchover, but not afterwards, the service returns.
       x-drover-answers-at: 10.90.0.100:5432
+    operations:
+      - {operation: monitor, interval: 10s, timeout: 60s}
+      - {operation: monitor, interval: 0s, timeout: 60s}
+      - {operation: start, timeout: 60s}
+      - {operation: stop, timeout: 60s}
 
   # The monitors show a dead fencing device before it is needed. A device that has failed is tried again after two minutes.
   - primitive: fence-node1
@@ -67,12 +90,6 @@ resources:
     parameters: {pcmk_host_list: node2, ip: 10.90.0.202}
     options: {failure-timeout: 2min}
     operations: {monitor: 1min}
-
-checks:
-  db-streaming: {command: /usr/lib/ocf/lib/drover/pgsql-check streaming, interval: 5s}
-  db-lag: {command: /usr/lib/ocf/lib/drover/pgsql-check lag, interval: 5s, attribute: db-lag}
-  db-waiting-commits:
-    {command: /usr/lib/ocf/lib/drover/pgsql-check waiting-commits, interval: 5s, expect: "0", failures: 2}
 
 constraints:
   - {colocate: address, with: db-clone, with-role: Promoted, score: INFINITY}

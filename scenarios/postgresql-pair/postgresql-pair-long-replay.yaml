@@ -24,6 +24,14 @@ steps:
     then:
       - happens: fence node1
       - never: promote db
+  - step: the standby restarts, and does not answer its check yet
+    when:
+      - check: {name: db-lag, on: node2, fails: true}
+      - fails: {resource: db, operation: monitor, on: node2, code: 7}
+      - time-passes: 1min
+    then:
+      - happens: start db on node2
+      - never: promote db
   - step: the replay has advanced
     when:
       - check: {name: db-lag, on: node2, value: 9000}

@@ -493,6 +493,8 @@ has_waiting_commit() { [ "$(check node1 waiting-commits)" = 1 ]; }
 
 case_checks-show-lag-a-lost-stream-and-waiting-commits() {
   set_option node1 synchronous_standby_names=node2
+  refute "a server that is down passes the check" check node1 streaming
+  expect "waiting commits of a server that is down" "$(check node1 waiting-commits)" 0
   start_pair
   require "the primary fails the check" check node1 streaming
   require "the standby fails the check" check node2 streaming

@@ -8,7 +8,7 @@ parameters=()
 owner() { setpriv --reuid postgres --regid postgres --init-groups env -u HOME "$@"; }
 data() { echo "$ROOT/$1/data"; }
 sql() { owner "$BIN/psql" -XAtq -h "$ROOT/$1" -d postgres -c "$2"; }
-check() { PATH=$BIN:$PATH "$OCF/lib/drover/pgsql-check" "$2" -h "$ROOT/$1"; }
+check() { PATH=$BIN:$PATH "$OCF/lib/drover/pgsql-check" "$2" --datadir "$(data "$1")"; }
 attribute() { cat "$CLUSTER/$1/$2" 2>/dev/null || true; }
 checksum() { find "$(data "$1")" -type f ! -name postmaster.pid -print0 | sort -z | xargs -0 cat | cksum; }
 

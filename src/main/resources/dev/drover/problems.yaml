@@ -22,6 +22,11 @@ Resources:
       The health checks of a resource have failed, and have not passed since.
       `drover resource check RESOURCE` runs them now, and shows the response.
       Repair the service, or correct its check.
+  check-failed:
+    see: docs/health-checks.md#only-report-a-failure
+    text: |-
+      A health check with `on-fail: report` has failed, which restarts and moves
+      nothing. `drover resource check RESOURCE` runs it now, and shows the response.
   resource-stopped:
     see: docs/troubleshooting.md
     text: |-

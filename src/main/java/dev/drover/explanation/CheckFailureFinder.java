@@ -166,7 +166,7 @@ final class CheckFailureFinder {
     return context
         .factsAbout(primitive.id(), Resource.class, Resource::id)
         .limit(1)
-        .flatMap(resource -> CheckConfig.in(resource.options()).stream())
+        .flatMap(resource -> CheckConfig.decisiveIn(resource.options()).stream())
         .filter(check -> check.appliesTo(isPromoted))
         .map(CheckConfig::name)
         .toList();

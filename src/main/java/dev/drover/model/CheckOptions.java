@@ -8,6 +8,10 @@ import org.jspecify.annotations.Nullable;
 public final class CheckOptions {
   public static final String PREFIX = "drover-check.";
   public static final String AFFECTS = "affects";
+  public static final String ON_FAIL = "on-fail";
+
+  /** The value of {@link #ON_FAIL} with which a check fails no monitor. */
+  public static final String REPORT = "report";
 
   private CheckOptions() {}
 
@@ -18,10 +22,18 @@ public final class CheckOptions {
 
   /** Whether one of a resource's options belongs to a check that its monitor runs. */
   public static boolean belongsToMonitor(String option, Map<String, String> options) {
-    if (!option.startsWith(PREFIX)) {
-      return false;
-    }
+    return option.startsWith(PREFIX) && !isExamination(settingsBeside(option, options));
+  }
+
+  /** Whether one of a resource's options belongs to a check that can fail its monitor. */
+  public static boolean canFailMonitor(String option, Map<String, String> options) {
+    return belongsToMonitor(option, options)
+        && !REPORT.equals(settingsBeside(option, options).apply(ON_FAIL));
+  }
+
+  private static Function<String, @Nullable String> settingsBeside(
+      String option, Map<String, String> options) {
     String check = option.substring(0, option.indexOf('.', PREFIX.length()) + 1);
-    return !isExamination(key -> options.get(check + key));
+    return key -> options.get(check + key);
   }
 }

@@ -160,7 +160,7 @@ final class CheckFacts {
             check.name(),
             CheckConfig.NODE_AGENT.equals(primitive.agent()),
             !check.appliesTo(false),
-            grace.plus(failingRuns).toMillis(),
+            check.onlyReports() ? 0 : grace.plus(failingRuns).toMillis(),
             !check.advancesWithin().isZero() && !isShared(check.attribute()),
             check.host()));
   }

@@ -98,7 +98,7 @@ public final class ServingConditions {
   }
 
   private static Stream<CheckConfig> checksOf(ResourceConfig resource) {
-    return CheckConfig.in(SettingSet.combine(resource.meta())).stream();
+    return CheckConfig.decisiveIn(SettingSet.combine(resource.meta())).stream();
   }
 
   private boolean fails(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.fact.ObservedAutostart;
 import dev.drover.model.fact.ObservedCheckFailure;
+import dev.drover.model.fact.ObservedCheckReport;
 import dev.drover.model.fact.ObservedCluster;
 import dev.drover.model.fact.ObservedDeparture;
 import dev.drover.model.fact.ObservedDoubleRun;
@@ -103,6 +104,7 @@ class DiagnosisRulesTest {
         finds("resource-failed REPAIR_AND_CLEAN_UP", web("wanted"), failure("start"), STOP),
         finds("resource-failed REPAIR_AND_CLEAN_UP", web("wanted starting"), failure("monitor")),
         finds("resource-failed NONE", web("wanted active"), failure("stop"), node("beingFenced")),
+        finds("check-failed RUN_CHECKS", new ObservedCheckReport("web", "up", "a")),
         finds("resource-unhealthy RUN_CHECKS", web("wanted active"), failure("monitor"), SICK),
         finds(
             "resource-failed REPAIR_AND_CLEAN_UP, resource-unhealthy READ_LOG",

@@ -73,6 +73,7 @@ final class FailureObservations {
         .values()
         .forEach(same -> addFailure(same, failCounts));
     ServiceHealth.findFailures(observation).forEach(this::addCheckFailure);
+    facts.addAll(ServiceHealth.findReports(observation));
     observation.overdueOperations().forEach(this::addOverdue);
     return facts;
   }

@@ -4,13 +4,16 @@ import dev.drover.analysis.observation.ClusterObservation;
 import dev.drover.model.Grouping;
 import dev.drover.model.Role;
 import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.ResourceCheck;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.fact.ObservedCheckReport;
 import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.task.Task;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the services whose health checks have failed, and have not passed since. */
 public final class ServiceHealth {
@@ -45,7 +49,8 @@ public final class ServiceHealth {
         .state()
         .configuration()
         .allResources()
-        .forEach(each -> checks.put(each.id(), CheckConfig.in(SettingSet.combine(each.meta()))));
+        .forEach(
+            each -> checks.put(each.id(), CheckConfig.decisiveIn(SettingSet.combine(each.meta()))));
     ServiceHealth health = new ServiceHealth(observation);
     SortedMap<String, SortedMap<String, Instant>> failures = new TreeMap<>();
     observation
@@ -63,6 +68,39 @@ public final class ServiceHealth {
                   health.failuresOf(name, instances, checks.getOrDefault(primitive, List.of())));
         });
     return failures;
+  }
+
+  /** Returns the failed checks with {@code on-fail: report}, where they are running. */
+  static List<ObservedCheckReport> findReports(ClusterObservation observation) {
+    ServiceHealth health = new ServiceHealth(observation);
+    Map<String, List<ResourceAssessment>> instances =
+        observation
+            .decision()
+            .assessment()
+            .primitives()
+            .collect(Grouping.by(ResourceAssessment::baseName));
+    List<ObservedCheckReport> reports = new ArrayList<>();
+    for (ResourceCheck each : ResourceCheck.in(observation.state().configuration())) {
+      if (each.check().onlyReports()) {
+        instances.getOrDefault(each.resource(), List.of()).stream()
+            .flatMap(instance -> health.nodesReporting(instance, each.check()))
+            .distinct()
+            .sorted()
+            .forEach(node ->
+                reports.add(new ObservedCheckReport(each.resource(), each.check().name(), node)));
+      }
+    }
+    return reports;
+  }
+
+  private Stream<String> nodesReporting(ResourceAssessment instance, CheckConfig check) {
+    String attribute =
+        check.reportAttribute(instance.unique() ? instance.id() : instance.baseName());
+    return checkedNodesOf(instance, List.of(check)).stream()
+        .flatMap(name -> observation.state().status().findNode(name).stream())
+        .filter(NodeState::belongsToCluster)
+        .filter(node -> CheckConfig.REPORTED_FAILED.equals(node.attributes().get(attribute)))
+        .map(NodeState::name);
   }
 
   /**

@@ -154,7 +154,8 @@ final class TargetHealth {
     return instance.managed()
         && findMonitorInterval(instance).isPresent()
         && configuration.findResource(instance.baseName()).stream()
-            .flatMap(resource -> CheckConfig.in(SettingSet.combine(resource.meta())).stream())
+            .flatMap(
+                resource -> CheckConfig.decisiveIn(SettingSet.combine(resource.meta())).stream())
             .anyMatch(check -> check.appliesTo(isToBePromoted(instance)));
   }
 

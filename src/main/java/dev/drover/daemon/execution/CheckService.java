@@ -74,7 +74,8 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
         && (!attributesOf(call).isEmpty() || attributes.containsKey(call.resource()))) {
       // An earlier daemon may have set them.
       timer.schedule(Duration.ZERO, () -> replaceAttributes(call.resource(), attributesOf(call)));
-      timer.schedule(Duration.ZERO, () -> replaceAttributes(call.resource(), Set.of()));
+      Set<String> lasting = ResourceChecks.lastingAttributesOf(call.metaAttributes());
+      timer.schedule(Duration.ZERO, () -> replaceAttributes(call.resource(), lasting));
     }
     if (call.agent().standard().equals(CheckConfig.NODE_AGENT.standard())) {
       boolean isStopped = call.task() == Task.MONITOR && startRecords.find(call.resource()) == null;
@@ -135,7 +136,7 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
   }
 
   private static Set<String> attributesOf(AgentCall call) {
-    return ResourceChecks.attributesOf(call.agent(), call.metaAttributes());
+    return ResourceChecks.attributesOf(call.resource(), call.agent(), call.metaAttributes());
   }
 
   /** Removes the former attributes of a resource that no check on this node sets any more. */

@@ -89,14 +89,27 @@ public final class ResourceChecks {
     checks.forEach(each -> host.timer().schedule(delay, each::run));
   }
 
-  /** Returns the attributes that are removed when a resource with these options stops. */
-  public static Set<String> attributesOf(@Nullable AgentId agent, Map<String, String> options) {
-    return attributesOf(CheckConfig.in(options).stream(), CheckConfig.NODE_AGENT.equals(agent));
+  /** Returns the attributes that the checks of a resource with these options set. */
+  public static Set<String> attributesOf(
+      String resource, @Nullable AgentId agent, Map<String, String> options) {
+    return attributesOf(
+        resource, CheckConfig.in(options).stream(), CheckConfig.NODE_AGENT.equals(agent));
+  }
+
+  /**
+   * Returns those of them that outlast a stop. Nothing waits for a check that only reports, so a
+   * constraint on its value would otherwise lapse between a restart and the check's next result.
+   */
+  public static Set<String> lastingAttributesOf(Map<String, String> options) {
+    return CheckConfig.in(options).stream()
+        .filter(CheckConfig::onlyReports)
+        .flatMap(each -> Stream.ofNullable(each.attribute()))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Returns the attributes that the checks of the present role set. */
   public Set<String> attributes() {
-    return attributesOf(checks.stream().map(each -> each.check), isAboutNode);
+    return attributesOf(resource, checks.stream().map(each -> each.check), isAboutNode);
   }
 
   /** Returns the state of each check of the present role. Called on any thread. */
@@ -104,11 +117,20 @@ public final class ResourceChecks {
     return checks.stream().map(each -> each.latest.toState(resource, each.check, node)).toList();
   }
 
-  private static Set<String> attributesOf(Stream<CheckConfig> configured, boolean isAboutNode) {
+  private static Set<String> attributesOf(
+      String resource, Stream<CheckConfig> configured, boolean isAboutNode) {
     return configured
-        .flatMap(each -> Stream.of(each.attribute(), isAboutNode ? healthAttribute(each) : null))
+        .flatMap(each -> Stream.of(each.attribute(), verdictAttribute(resource, each, isAboutNode)))
         .filter(Objects::nonNull)
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static @Nullable String verdictAttribute(
+      String resource, CheckConfig check, boolean isAboutNode) {
+    if (check.onlyReports()) {
+      return check.reportAttribute(resource);
+    }
+    return isAboutNode ? healthAttribute(check) : null;
   }
 
   private static String healthAttribute(CheckConfig check) {
@@ -147,6 +169,10 @@ public final class ResourceChecks {
       published.put(attribute, new Published(value, host.timer().now()));
       host.publish(attribute, value, () -> {});
     }
+  }
+
+  private Stream<RepeatedCheck> decisiveChecks() {
+    return checks.stream().filter(each -> !each.check.onlyReports());
   }
 
   private boolean hasElapsed(Duration since, Duration time) {
@@ -312,16 +338,21 @@ public final class ResourceChecks {
       journal.runEnded(problem, detail);
       latest = new LatestRun(verdict(), lastValue, problem);
       countRunsInStartup(problem);
-      if (isAboutNode) {
+      if (check.onlyReports()) {
+        if (isStable || hasFailed()) {
+          String verdict = hasFailed() ? CheckConfig.REPORTED_FAILED : CheckConfig.REPORTED_PASSING;
+          publish(check.reportAttribute(resource), verdict, Duration.ZERO);
+        }
+      } else if (isAboutNode) {
         if (isStable || hasFailed()) {
           publish(healthAttribute(check), hasFailed() ? "red" : "green", Duration.ZERO);
         }
       } else if (hasFailed() && failure == null) {
         reportFailure("check `%s` failed: %s".formatted(check.name(), problem));
         return;
-      } else if (checks.stream().noneMatch(RepeatedCheck::hasFailed)) {
+      } else if (decisiveChecks().noneMatch(RepeatedCheck::hasFailed)) {
         setFailure(null);
-        if (passedAt == null && checks.stream().allMatch(each -> each.hasPassed)) {
+        if (passedAt == null && decisiveChecks().allMatch(each -> each.hasPassed)) {
           passedAt = Long.toString(host.currentTimeMillis());
         }
         if (passedAt != null) {
@@ -331,9 +362,13 @@ public final class ResourceChecks {
       scheduleNextRun();
     }
 
-    /** The check of a node has no service that a failure would restart. */
+    /** Whether a failure counts against the service. The check of a node has none. */
+    private boolean judgesService() {
+      return !isAboutNode && !check.onlyReports();
+    }
+
     private void noteEndOfStartup() {
-      if (!isStarting || isAboutNode || !(hasPassed || hasFailed())) {
+      if (!isStarting || !judgesService() || !(hasPassed || hasFailed())) {
         return;
       }
       isStarting = false;
@@ -357,7 +392,7 @@ public final class ResourceChecks {
       if (failuresInStartup > 0
           && failuresInStartup % check.failures() == 0
           && check.appliesTo(false)
-          && !isAboutNode) {
+          && judgesService()) {
         failingAt = Objects.requireNonNullElse(failingAt, Long.toString(host.currentTimeMillis()));
         publish(CheckConfig.FAILING_AT + resource, failingAt, Duration.ZERO);
       }

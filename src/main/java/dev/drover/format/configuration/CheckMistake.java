@@ -22,7 +22,16 @@ public record CheckMistake(String key, String found, String expected) {
   private static final List<String> SLOT_KEYS = List.of("genesis-time", "slot-length");
   private static final List<String> MONITOR_KEYS =
       List.of(
-          "startup", "attribute", "advances-within", "publish-interval", CheckConfig.BLOCK_TIME);
+          "startup",
+          "attribute",
+          "advances-within",
+          "publish-interval",
+          CheckConfig.BLOCK_TIME,
+          CheckConfig.ON_FAIL);
+
+  /** Handovers and the protections of signers rely on checks with these keys to fail. */
+  private static final List<String> PROGRESS_KEYS =
+      List.of("advances-within", CheckConfig.BLOCK_TIME);
 
   /** Returns what is invalid. Only a check without mistakes can run. */
   public static List<CheckMistake> findAll(CheckConfig check) {
@@ -56,6 +65,8 @@ public record CheckMistake(String key, String found, String expected) {
       return "that key only with `block-time: ethereum`";
     } else if (MONITOR_KEYS.contains(key) && check.isExamination()) {
       return "that key only without `affects` and `role: Stopped`";
+    } else if (PROGRESS_KEYS.contains(key) && check.onlyReports()) {
+      return "that key only without `on-fail`";
     }
     boolean isDuration = value.matches("\\d{1,6}(ms|s|sec|m|min|h|hr)?");
     return switch (key) {
@@ -72,6 +83,8 @@ public record CheckMistake(String key, String found, String expected) {
       case "role" ->
           value.matches("Promoted|Unpromoted|Stopped") ? null : "Promoted, Unpromoted or Stopped";
       case CheckConfig.AFFECTS -> value.matches("readiness|status") ? null : "readiness or status";
+      case CheckConfig.ON_FAIL ->
+          check.onlyReports() ? null : "report; without this key, the monitor's `on-fail` applies";
       case "value" -> value.startsWith("/") ? null : "a JSON pointer such as /result/height";
       case "attribute" -> value.matches(ATTRIBUTE) ? null : "a name of your own, such as height";
       case "expect" -> check.readsBlockTime() ? "that key only without `block-time`" : null;

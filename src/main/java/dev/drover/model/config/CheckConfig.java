@@ -48,6 +48,12 @@ public record CheckConfig(String name, Map<String, String> settings) {
   /** Likewise, the private attribute for the time of a failure that no pass has followed. */
   public static final String UNHEALTHY = "#check-unhealthy-";
 
+  /** The value of {@link #reportAttribute} while the check has failed. */
+  public static final String REPORTED_FAILED = "failed";
+
+  /** Its value once the check has passed. */
+  public static final String REPORTED_PASSING = "passing";
+
   private static final Pattern HOST = Pattern.compile("(?:https?://)?(\\[[^\\]]+]|[\\w.-]+)");
 
   public static final List<String> KINDS = List.of("http", "tcp", "command");
@@ -73,13 +79,16 @@ public record CheckConfig(String name, Map<String, String> settings) {
   /** The key that takes a check out of the monitor: {@code readiness} or {@code status}. */
   public static final String AFFECTS = CheckOptions.AFFECTS;
 
+  /** The key whose only value, {@code report}, leaves a failure without consequences. */
+  public static final String ON_FAIL = CheckOptions.ON_FAIL;
+
   /** The keys whose values are durations. */
   public static final List<String> TIME_KEYS =
       List.of(
           "interval", "timeout", "startup", "advances-within", "publish-interval", "slot-length");
 
   private static final List<String> RUN_KEYS =
-      List.of("interval", "timeout", "startup", "failures", "passes", "role", AFFECTS);
+      List.of("interval", "timeout", "startup", "failures", "passes", "role", AFFECTS, ON_FAIL);
   private static final List<String> VALUE_KEYS =
       List.of("value", "expect", "attribute", "advances-within", MAX_BEHIND, "publish-interval");
   public static final List<String> KEYS =
@@ -95,6 +104,11 @@ public record CheckConfig(String name, Map<String, String> settings) {
   /** Returns the checks of all resources that monitors run. */
   public static Stream<CheckConfig> in(Configuration configuration) {
     return allIn(configuration).filter(check -> !check.isExamination());
+  }
+
+  /** Returns the checks among the options of a resource that can fail its monitor. */
+  public static List<CheckConfig> decisiveIn(Map<String, String> options) {
+    return in(options).stream().filter(check -> !check.onlyReports()).toList();
   }
 
   /** Returns the checks among the options of a resource, including examinations. */
@@ -207,8 +221,9 @@ public record CheckConfig(String name, Map<String, String> settings) {
     return settings.containsKey("startup");
   }
 
+  /** A check that only reports restarts nothing, so a slow start needs no protection from it. */
   public Duration startup() {
-    return duration("startup", 60);
+    return duration("startup", onlyReports() ? 0 : 60);
   }
 
   /** Returns the minimum time between two changes. A signer may be waiting for a block time. */
@@ -298,6 +313,16 @@ public record CheckConfig(String name, Map<String, String> settings) {
     String wanted = settings.get("role");
     Role present = role == Role.STARTED ? Role.UNPROMOTED : role;
     return isExamination() && (wanted == null || Role.parse(wanted).equals(Optional.of(present)));
+  }
+
+  /** Whether the check runs with the monitor, but neither fails it nor delays anything. */
+  public boolean onlyReports() {
+    return CheckOptions.REPORT.equals(settings.get(ON_FAIL));
+  }
+
+  /** Returns the node attribute for the verdict of a check that {@link #onlyReports}. */
+  public String reportAttribute(String resource) {
+    return "#check-report-" + resource + "." + name;
   }
 
   /** Whether a failure is only listed in the status. */

@@ -11,7 +11,7 @@ import dev.drover.model.contract.Stage;
  * @param aboutNode whether it checks the node, and so restarts nothing
  * @param promotedOnly whether it has {@code role: Promoted}
  * @param failsWithinMs the longest time in milliseconds from a start of the service until the check
- *     fails, if the service hangs from the beginning
+ *     fails, if the service hangs from the beginning; 0 with {@code on-fail: report}
  * @param failsOnAnyStall whether the check has {@code advances-within}, and cannot compare its
  *     value with those of other nodes
  * @param host the name or address to which the check connects; empty if it runs a command

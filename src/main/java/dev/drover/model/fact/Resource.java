@@ -59,9 +59,9 @@ public record Resource(
     return kind == ResourceKind.PRIMITIVE;
   }
 
-  /** Whether the resource has health checks. */
+  /** Whether the resource has health checks that can fail its monitor. */
   public boolean hasChecks() {
-    return options.keySet().stream().anyMatch(name -> CheckOptions.belongsToMonitor(name, options));
+    return options.keySet().stream().anyMatch(name -> CheckOptions.canFailMonitor(name, options));
   }
 
   /** Whether one of its checks would set this {@code #health-} attribute as a check of a node. */
@@ -76,10 +76,10 @@ public record Resource(
         .anyMatch(name -> name.startsWith(CHECK_PREFIX) && name.endsWith(".advances-within"));
   }
 
-  /** Whether it has health checks that are not only for the promoted role. */
+  /** Whether it has health checks that can fail the monitor of an unpromoted instance. */
   public boolean hasChecksWhileUnpromoted() {
     return options.keySet().stream()
-        .filter(name -> CheckOptions.belongsToMonitor(name, options))
+        .filter(name -> CheckOptions.canFailMonitor(name, options))
         .map(name -> name.substring(0, name.lastIndexOf('.')) + ".role")
         .anyMatch(role -> !"Promoted".equals(options.get(role)));
   }

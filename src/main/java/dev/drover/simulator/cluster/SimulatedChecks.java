@@ -79,8 +79,10 @@ final class SimulatedChecks implements CheckHost, TaskTimer {
 
   void stop() {
     checks.cancel();
+    Set<String> lasting = ResourceChecks.lastingAttributesOf(options);
     // Without any result, an attribute comes from the initial status or from an event.
-    ResourceChecks.attributesOf(monitor.history().agent(), options).stream()
+    ResourceChecks.attributesOf(service, monitor.history().agent(), options).stream()
+        .filter(attribute -> !lasting.contains(attribute))
         .filter(attribute -> published.contains(attribute) || world.checks().hasResults())
         .forEach(attribute -> publish(attribute, "", () -> {}));
   }
@@ -128,6 +130,10 @@ final class SimulatedChecks implements CheckHost, TaskTimer {
    */
   private boolean isKnownToPass(CheckConfig check) {
     boolean hasRunBefore = !checksWithPass.add(check.name());
+    if (check.onlyReports()) {
+      return hasRunBefore
+          && CheckConfig.REPORTED_PASSING.equals(confirmed.get(check.reportAttribute(service)));
+    }
     return hasRunBefore
         && (confirmed.containsKey(CheckConfig.PASSED_AT + service)
             || "green".equals(confirmed.get("#health-" + check.name())));

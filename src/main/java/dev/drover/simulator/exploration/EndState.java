@@ -30,7 +30,8 @@ record EndState(
     boolean hasSickChecks = faults.kinds().contains(Fault.Kind.CHECK_FAILURE);
     return new EndState(
         simulator.activeChecks().stream()
-            .filter(check -> check.isUnhealthy() && !check.isAboutNode())
+            .filter(check ->
+                check.isUnhealthy() && !check.isAboutNode() && !check.check().onlyReports())
             .filter(check -> hasSickChecks || (isHalted && !toleratesHalt(check, last)))
             .toList(),
         simulator.pairWait().orElse(null),

@@ -4,23 +4,17 @@
 
 options:
   %include fencing-options.yaml
-  # `drover status` reports a failed check of a node. Nothing moves, because of `allow-unhealthy-nodes`.
-  node-health-strategy: migrate-on-red
-
-defaults:
-  # The database is retried only while no instance runs, so a failed rejoin beside a primary waits for you.
-  resource: {resource-stickiness: 10, migration-threshold: 5, allow-unhealthy-nodes: true}
-  operation: {timeout: 60s}
 
 %include nodes.yaml
 
 resources:
   - clone: db-clone
-    options: {promotable: true, notify: true}
+    options: {promotable: true, notify: true, resource-stickiness: 10}
     of:
       primitive: db
       agent: ocf:drover:pgsql-rejoin
       # A primary that keeps crashing is promoted again, because it may have commits that the standby lacks.
+      # A failed start is retried only while no instance runs, so a failed rejoin beside a primary waits for you.
       options: {migration-threshold: INFINITY}
       parameters:
         bindir: ${bindir}
@@ -39,25 +33,48 @@ resources:
         maxlag: 16777216
       operations:
         # A primary that has crashed is recovered and promoted again.
-        - {operation: monitor, interval: 3s, role: Promoted, on-fail: demote}
-        - {operation: monitor, interval: 4s, role: Unpromoted}
+        - {operation: monitor, interval: 3s, role: Promoted, on-fail: demote, timeout: 60s}
+        - {operation: monitor, interval: 4s, role: Unpromoted, timeout: 60s}
+        - {operation: monitor, interval: 0s, timeout: 60s}
+        - {operation: promote, timeout: 60s}
+        - {operation: notify, timeout: 60s}
+        - {operation: reload, timeout: 60s}
+        - {operation: stop, timeout: 60s}
         # These two include a crash recovery, which may take long. They do not hang for 24 h, because the agent fails them
         # after at most 150 s without progress.
         - {operation: start, timeout: 24h}
         - {operation: demote, timeout: 24h}
+      # `drover status` reports a failed check. Nothing restarts or moves.
+      checks:
+        db-streaming:
+          command: /usr/lib/ocf/lib/drover/pgsql-check streaming --datadir ${datadir}
+          interval: 5s
+          on-fail: report
+        db-lag:
+          command: /usr/lib/ocf/lib/drover/pgsql-check lag --datadir ${datadir}
+          interval: 5s
+          attribute: db-lag
+          on-fail: report
+        db-waiting-commits:
+          command: /usr/lib/ocf/lib/drover/pgsql-check waiting-commits --datadir ${datadir}
+          interval: 5s
+          expect: "0"
+          failures: 2
+          on-fail: report
 
   %include address.yaml
     options:
+      resource-stickiness: 10
+      migration-threshold: 5
       failure-timeout: 1h
       %include endpoint.yaml
+    operations:
+      - {operation: monitor, interval: 10s, timeout: 60s}
+      - {operation: monitor, interval: 0s, timeout: 60s}
+      - {operation: start, timeout: 60s}
+      - {operation: stop, timeout: 60s}
   %include devices.yaml
 %include levels.yaml
-
-checks:
-  db-streaming: {command: /usr/lib/ocf/lib/drover/pgsql-check streaming, interval: 5s}
-  db-lag: {command: /usr/lib/ocf/lib/drover/pgsql-check lag, interval: 5s, attribute: db-lag}
-  db-waiting-commits:
-    {command: /usr/lib/ocf/lib/drover/pgsql-check waiting-commits, interval: 5s, expect: "0", failures: 2}
 
 constraints:
   - {colocate: address, with: db-clone, with-role: Promoted, score: INFINITY}

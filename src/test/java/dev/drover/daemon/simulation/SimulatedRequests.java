@@ -209,6 +209,11 @@ public final class SimulatedRequests {
 
   /** Returns a response that has the height or the block time where a check looks for it. */
   private String respond(String service, CheckConfig check) {
+    if (check.onlyReports()) {
+      // A healthy database has no lag, and nothing waits there.
+      return Long.toString(
+          ownHeights.getOrDefault(service + " " + check.name(), () -> 0).getAsLong());
+    }
     LongSupplier source = ownHeights.getOrDefault(service + " " + check.name(), height);
     long value = stalledHeights.getOrDefault(service, source.getAsLong());
     String json =

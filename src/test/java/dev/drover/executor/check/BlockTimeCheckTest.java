@@ -100,6 +100,9 @@ class BlockTimeCheckTest {
             HTTP + ETHEREUM + ", slot-length: 0s", "a duration of at least 100ms",
             HTTP + ICON + ", slot-length: 2s", "only with `block-time: ethereum`",
             HTTP + ICON + ", expect: 1", "only without `block-time`",
+            HTTP + ICON + ", on-fail: report", "only without `on-fail`",
+            HTTP + "on-fail: ignore", "the monitor's `on-fail` applies",
+            HTTP + "on-fail: report, affects: status", "only without `affects`",
             "tcp: '192.0.2.1:1', " + ICON, "`http` or `command`");
     expectations.forEach((settings, expected) ->
         assertThatThrownBy(() -> parse(settings)).hasMessageContaining(expected));

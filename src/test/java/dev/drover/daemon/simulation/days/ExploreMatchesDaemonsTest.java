@@ -66,7 +66,7 @@ class ExploreMatchesDaemonsTest {
           "validator-pair witness: (the network cuts off pcmk1|q loses power)",
           "role-commands three-members: pcmk1 enters standby",
           "postgresql pair: (the network splits|monitor of db hangs on node2)",
-          "postgresql-pair pair: (node2 enters standby|check db-lag of node-check fails on node1)",
+          "postgresql-pair pair: (node2 enters standby|check db-lag of db fails on node1)",
           "postgresql-pair pair: move to node2.*",
           "haproxy pair: (node1 loses power|the network|check up of haproxy fails everywhere).*",
           "no-lagging-backup pair: (pcmk1 receives no more blocks|peerservice falls behind.*)",
