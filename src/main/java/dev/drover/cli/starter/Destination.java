@@ -39,9 +39,6 @@ interface Destination {
   /** Verifies such a text. */
   StarterReview review(String text);
 
-  /** Returns a group of the file that the service should avoid, to remove a finding. */
-  Optional<String> findGroupToAvoid(StarterReview review);
-
   String featureTemplateOf(Starter starter);
 
   /**

@@ -108,6 +108,10 @@ final class ExistingClusterFile implements Destination {
     if (isFencingEnabled) {
       values.setFlag("fencing");
     }
+    configuration.resources().stream()
+        .filter(each -> each.kind() == ResourceKind.GROUP)
+        .findFirst()
+        .ifPresent(group -> values.put("earlier-group", group.id()));
     ServiceClaims.requireDisjoint(
         file, configuration, StarterVerifier.read(starter.fill(), ignored -> {}).configuration());
     StarterFiles.requireUnused(
@@ -145,14 +149,6 @@ final class ExistingClusterFile implements Destination {
   @Override
   public StarterReview review(String changed) {
     return StarterReview.ofAddition(changed, before, verifier);
-  }
-
-  @Override
-  public Optional<String> findGroupToAvoid(StarterReview review) {
-    return configuration.resources().stream()
-        .filter(each -> review.hasCrowdedGroups() && each.kind() == ResourceKind.GROUP)
-        .map(ResourceConfig::id)
-        .findFirst();
   }
 
   @Override

@@ -86,11 +86,6 @@ record NewClusterFile(
   }
 
   @Override
-  public Optional<String> findGroupToAvoid(StarterReview review) {
-    return Optional.empty();
-  }
-
-  @Override
   public String featureTemplateOf(Starter starter) {
     return starter.featureTemplate();
   }

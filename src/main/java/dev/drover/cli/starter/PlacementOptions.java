@@ -68,7 +68,9 @@ final class PlacementOptions {
       values.putList("excluded", excluded).put("instances", String.valueOf(nodes.size()));
     }
     for (String resource : starter.layout().limited()) {
-      excluded.forEach(node -> values.addRow("bans").put("resource", resource).put("node", node));
+      // The agent of a database or of DRBD cannot probe without its software.
+      String bans = resource.equals(starter.layout().promotable()) ? "unprobed-bans" : "bans";
+      excluded.forEach(node -> values.addRow(bans).put("resource", resource).put("node", node));
     }
     Relations relations = new Relations(starter);
     Configuration existing = destination.existing();

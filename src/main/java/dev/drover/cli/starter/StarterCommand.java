@@ -104,9 +104,8 @@ abstract class StarterCommand implements Callable<Integer> {
     destination.admit(starter, nodes, needsFencing());
 
     StarterReview review = destination.review(fillClusterFile(starter, destination));
-    Optional<String> crowded = destination.findGroupToAvoid(review);
-    if (crowded.isPresent()) {
-      values.put("avoided-group", crowded.get());
+    if (!review.avoidableFindings().isEmpty()) {
+      review.avoidableFindings().forEach(values::setFlag);
       review = destination.review(fillClusterFile(starter, destination));
     }
     List<String> mistakes = findMistakes(review, destination);

@@ -37,6 +37,10 @@ final class StarterReview {
           "fencing-needs-host", "add `--watchdog`, which needs a witness or a third node",
           "failed-stop-blocks", "if you have fencing devices, add them with `--ipmi` or `--fence`");
 
+  /** The findings for which the template of the placement has other constraints. */
+  private static final Set<String> AVOIDABLE = Set.of("groups-share-node", "voter-is-probed");
+
+  private final Set<String> avoidableFindings = new TreeSet<>();
   private final Map<String, List<Finding>> hardwareFindings = new TreeMap<>();
   private final List<String> mistakes = new ArrayList<>();
   private final Set<String> uncheckedAgents = new TreeSet<>();
@@ -89,6 +93,9 @@ final class StarterReview {
   }
 
   private void addMistake(Finding finding) {
+    if (AVOIDABLE.contains(finding.check())) {
+      avoidableFindings.add(finding.check());
+    }
     mistakes.add(
         describe(List.of(finding))
             + (finding.remedy().isEmpty() ? "" : "\nhint: " + finding.remedy()));
@@ -98,10 +105,9 @@ final class StarterReview {
     return configuration;
   }
 
-  /** Whether each member would get one group, and nothing says whether they may share a node. */
-  boolean hasCrowdedGroups() {
-    return verification.findings().stream()
-        .anyMatch(finding -> finding.check().equals("groups-share-node"));
+  /** Returns the ids of the findings that other constraints of the starter remove. */
+  Set<String> avoidableFindings() {
+    return avoidableFindings;
   }
 
   /** Returns the ids of the findings that the starter must suppress. */

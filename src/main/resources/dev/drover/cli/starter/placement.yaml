@@ -1,6 +1,17 @@
 constraints:
-  %each bans
+  %each unprobed-bans
+  - {locate: ${resource}, on: ${node}, score: -INFINITY, discovery: never}
+  %end
+  %if voter-is-probed
+  # Drover does not look for the service on a node that only votes, nor guard it there. Do not install it there.
+    %each bans
+  - {locate: ${resource}, on: ${node}, score: -INFINITY, discovery: never}
+    %end
+  %end
+  %unless voter-is-probed
+    %each bans
   - {locate: ${resource}, on: ${node}, score: -INFINITY}
+    %end
   %end
   %each hosts
   # ${resource} follows ${host}, and its failures do not move that service.
@@ -24,7 +35,7 @@ constraints:
   %each start-orders
   - {order: [${first}, ${then}], symmetrical: false}
   %end
-  %if avoided-group
+  %if groups-share-node
   # The two start on different nodes if they can, and share one after a failover.
-  - {colocate: ${service}, with: ${avoided-group}, score: -1, influence: false}
+  - {colocate: ${service}, with: ${earlier-group}, score: -1, influence: false}
   %end

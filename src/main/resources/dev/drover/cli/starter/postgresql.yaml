@@ -8,10 +8,15 @@ options:
 %include nodes.yaml
 
 resources:
-  - clone: db-clone
+  - clone: ${db}-clone
+    %unless instances
     options: {promotable: true, notify: true, resource-stickiness: 10}
+    %end
+    %if instances
+    options: {promotable: true, notify: true, resource-stickiness: 10, clone-max: ${instances}}
+    %end
     of:
-      primitive: db
+      primitive: ${db}
       agent: ocf:drover:pgsql-rejoin
       # A primary that keeps crashing is promoted again, because it may have commits that the standby lacks.
       # A failed start is retried only while no instance runs, so a failed rejoin beside a primary waits for you.
@@ -46,16 +51,16 @@ resources:
         - {operation: demote, timeout: 24h}
       # `drover status` reports a failed check. Nothing restarts or moves.
       checks:
-        db-streaming:
+        ${db}-streaming:
           command: /usr/lib/ocf/lib/drover/pgsql-check streaming --datadir ${datadir}
           interval: 5s
           on-fail: report
-        db-lag:
+        ${db}-lag:
           command: /usr/lib/ocf/lib/drover/pgsql-check lag --datadir ${datadir}
           interval: 5s
-          attribute: db-lag
+          attribute: ${db}-lag
           on-fail: report
-        db-waiting-commits:
+        ${db}-waiting-commits:
           command: /usr/lib/ocf/lib/drover/pgsql-check waiting-commits --datadir ${datadir}
           interval: 5s
           expect: "0"
@@ -77,11 +82,11 @@ resources:
 %include levels.yaml
 
 constraints:
-  - {colocate: address, with: db-clone, with-role: Promoted, score: INFINITY}
-  - {order: [promote db-clone, start address], symmetrical: false}
+  - {colocate: ${address}, with: ${db}-clone, with-role: Promoted, score: INFINITY}
+  - {order: [promote ${db}-clone, start ${address}], symmetrical: false}
   # The address stays until the demotion has completed, so that the standby receives the last WAL records.
-  - {order: [demote db-clone, stop address], symmetrical: false}
+  - {order: [demote ${db}-clone, stop ${address}], symmetrical: false}
   # The agent sets this attribute while it repairs the data, or the server is still starting.
-  - {id: db-rejoining, locate: db-clone, role: Promoted, where: {attribute: db-rejoin, defined: true}, score: -INFINITY}
+  - {id: ${db}-rejoining, locate: ${db}-clone, role: Promoted, where: {attribute: ${db}-rejoin, defined: true}, score: -INFINITY}
   # A promotion first replays all WAL. It waits until at most 256 MB are left, so that it does not time out.
-  - {id: db-replaying, locate: db-clone, role: Promoted, where: {attribute: db-lag, more-than: 268435456}, score: -INFINITY}
+  - {id: ${db}-replaying, locate: ${db}-clone, role: Promoted, where: {attribute: ${db}-lag, more-than: 268435456}, score: -INFINITY}

@@ -176,8 +176,8 @@ class AddedServiceTest {
           Scenario: It leaves before the disk
             When node "ash" goes into standby
             Then "indexer" was stopped before "files" was stopped
-            And "indexer" was started on "oak"
-            And "web" runs on "oak"
+            And "indexer" was started on "elm"
+            And "web" runs on "elm"
 
           Scenario: It keeps failing
             When the start of "indexer" fails on "ash" 4 times
