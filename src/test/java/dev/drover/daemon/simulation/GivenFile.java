@@ -138,7 +138,7 @@ public final class GivenFile {
                   .orElseThrow());
     }
     if (!isNodeCheck(primitive.id())
-        && CheckConfig.in(options).stream().anyMatch(CheckConfig::needsNumber)) {
+        && CheckConfig.decisiveIn(options).stream().anyMatch(CheckConfig::needsNumber)) {
       chainServices.add(primitive.id());
     }
   }

@@ -248,14 +248,15 @@ final class DaemonTrial implements AutoCloseable {
         && !node.services.requests.stalledHeights.containsKey(primitive);
   }
 
-  private static boolean refusesCheck(SimulatedMachine node, String primitive) {
-    return node.services.requests.refusedChecks.stream()
-        .anyMatch(check -> check.startsWith(primitive + " "));
+  private boolean refusesCheck(SimulatedMachine node, String primitive) {
+    Set<String> refused = node.services.requests.refusedChecks;
+    return !refused.isEmpty()
+        && checksOf(primitive).anyMatch(check -> refused.contains(primitive + " " + check.name()));
   }
 
   private Stream<CheckConfig> checksOf(String primitive) {
     return file.configuration().findResource(primitive).stream()
-        .flatMap(resource -> CheckConfig.in(SettingSet.combine(resource.meta())).stream());
+        .flatMap(resource -> CheckConfig.decisiveIn(SettingSet.combine(resource.meta())).stream());
   }
 
   private void inject(Fault fault) {

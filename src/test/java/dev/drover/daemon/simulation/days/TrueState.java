@@ -317,7 +317,7 @@ final class TrueState {
   }
 
   private List<CheckConfig> checks() {
-    return CheckConfig.in(
+    return CheckConfig.decisiveIn(
         SettingSet.combine(file.configuration().findResource(service.main()).orElseThrow().meta()));
   }
 
