@@ -35,8 +35,8 @@ class DatabaseChecksTest {
                     "\nresources:\n",
                     "\nresources:\n  - {primitive: web, agent: \"systemd:web\"}\n")
             + """
-              - {locate: db-clone, node: c, score: -INFINITY}
-              - {locate: web, node: a, score: 100}
+              - {locate: db-clone, on: c, score: -INFINITY}
+              - {locate: web, on: a, score: 100}
             """;
     GivenFile file = GivenFile.at("scenarios/postgresql-pair/cluster.yaml").withText(text);
     ScriptedCluster cluster = new ScriptedCluster(Setup.of(1, file, Set.of()));
