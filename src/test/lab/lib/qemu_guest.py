@@ -7,7 +7,7 @@ TIMEOUT = 300  # seconds
 
 
 class Guest:
-    """Boots from the folder that qemu/prepare has filled. The serial ports are console, commands and fence agent."""
+    """Boots from the folder that qemu/prepare has filled. The serial ports are console, commands, fence agent and records."""
 
     def __init__(self, folder, number, accelerator):
         self.folder, self.number, self.accelerator = folder, number, accelerator
@@ -28,6 +28,7 @@ class Guest:
         for ours, theirs in ports:
             ours.settimeout(TIMEOUT)
             words += ["-chardev", f"socket,id=s{theirs.fileno()},fd={theirs.fileno()}", "-serial", f"chardev:s{theirs.fileno()}"]
+        words += ["-chardev", f"file,id=records,path={self.name}.acknowledged,append=on", "-serial", "chardev:records"]
         words += ["-append", f"console=ttyS0 panic=-1 mitigations=off norandmaps run={self.folder} number={self.number}"]
         self.process = subprocess.Popen(words, cwd=self.folder, stdin=subprocess.DEVNULL,
                                         pass_fds=[theirs.fileno() for _, theirs in ports])
@@ -68,6 +69,10 @@ class Guest:
         assert self.fence_agent.readline().strip() == target.name, f"{self.name} does not fence {target.name}"
         target.power_off()
         print("off", file=self.fence_agent, flush=True)
+
+    def acknowledged(self) -> list[str]:
+        """Returns the records that this guest has reported as synced, without a last one that it could not finish."""
+        return (self.folder / f"{self.name}.acknowledged").read_text().split("\n")[:-1]
 
     def console(self):
         return (self.folder / f"{self.name}.log").read_text(errors="replace")
