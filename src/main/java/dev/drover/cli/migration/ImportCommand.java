@@ -4,6 +4,7 @@ import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
+import dev.drover.format.foreign.ForeignFormat;
 import dev.drover.format.yaml.ClusterFileMerger;
 import dev.drover.format.yaml.ClusterFileMerger.MergeResult;
 import dev.drover.format.yaml.ClusterFileReader;
@@ -178,6 +179,7 @@ final class ImportCommand implements Callable<Integer> {
     if (text.equals(original)) {
       return converted;
     }
+    ForeignFormat.reject(text, edited.toString(), "a cluster file");
     ClusterFileReader.readStored(text, edited.toString(), mistake -> {});
     MergeResult merged = ClusterFileMerger.merge(original, converted, text);
     if (!merged.conflicts().isEmpty()) {

@@ -4,9 +4,10 @@ import dev.drover.format.InputException;
 import dev.drover.format.Prose;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.corosync.CorosyncCluster;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Recognizes texts about a cluster that other programs write, and that people take for its CIB. */
+/** Recognizes the texts of other programs that people take for a cluster file or a CIB. */
 public enum ForeignFormat {
   PCS("the output of `pcs config`", "^(Corosync Nodes|Pacemaker Nodes|Fencing Levels):"),
   CRM_SHELL(
@@ -51,6 +52,7 @@ public enum ForeignFormat {
    * @throws InputException if the text has one of these formats
    */
   public static void reject(String text, String name, String expected) throws InputException {
+    rejectService(text, name, expected);
     for (ForeignFormat format : values()) {
       if (format.mark.matcher(text).find()) {
         throw new InputException(
@@ -59,6 +61,17 @@ public enum ForeignFormat {
             expected,
             format == COROSYNC ? suggestInit(text, name) : format.suggestion);
       }
+    }
+  }
+
+  /** The file of a service has no single line that marks it, and its hint depends on its path. */
+  private static void rejectService(String text, String name, String expected)
+      throws InputException {
+    Optional<Recognition> service =
+        UnitRecognizer.recognize(text, name).or(() -> ComposeRecognizer.recognize(text, name));
+    if (service.isPresent()) {
+      throw new InputException(
+          name, new Prose(service.get().description()), expected, service.get().suggestion());
     }
   }
 

@@ -6,6 +6,7 @@ import dev.drover.format.InputFile;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.Prose;
+import dev.drover.format.UnicodeText;
 import dev.drover.format.cib.CibReader;
 import dev.drover.format.configuration.ConfigurationWithTemplates;
 import dev.drover.format.foreign.ForeignFormat;
@@ -25,7 +26,6 @@ import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +67,7 @@ public record PacemakerExport(
     try (InputFile input = InputFile.open(file)) {
       if (!input.isXml()) {
         byte[] beginning = input.content().readNBytes(FORMAT_BYTES);
-        ForeignFormat.reject(new String(beginning, StandardCharsets.UTF_8), input.name(), "a CIB");
+        ForeignFormat.reject(UnicodeText.decodeLeniently(beginning), input.name(), "a CIB");
         throw new InputException(
             input.name(),
             new Prose("a file that is no XML"),
