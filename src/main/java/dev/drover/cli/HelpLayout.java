@@ -35,7 +35,7 @@ final class HelpLayout implements IModelTransformer {
       command.usageMessage().exitCodeListHeading("").exitCodeList(Map.of());
     }
     command.usageMessage().helpFactory(HelpLayout::createHelp);
-    CommandGroup.install(command);
+    GroupedCommandList.install(command);
     command.subcommands().values().forEach(subcommand -> transform(subcommand.getCommandSpec()));
     return command;
   }

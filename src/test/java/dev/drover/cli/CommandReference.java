@@ -3,6 +3,7 @@ package dev.drover.cli;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -32,9 +33,24 @@ public final class CommandReference {
   private CommandReference() {}
 
   public static String index() {
-    return subcommands(new CommandLine(new Drover()))
-        .map(command -> "[`%1$s`](#drover-%1$s)".formatted(command.getCommandName()))
+    List<String> items = new ArrayList<>();
+    for (CommandGroup group : CommandGroup.BY_COMMAND.getOrDefault("drover", List.of())) {
+      Stream<String> names = group.commands().stream().map(name -> "drover " + name);
+      items.add("- " + group.title() + ":\n" + links(names).indent(2));
+    }
+    String editors = links(PcsEditors.NAMES.stream().sorted());
+    items.add("- " + link(PcsEditors.TITLE, PcsEditors.TITLE) + ":\n" + editors.indent(2));
+    return String.join("", items);
+  }
+
+  private static String links(Stream<String> qualifiedNames) {
+    return qualifiedNames
+        .map(name -> link("`" + name.substring("drover ".length()) + "`", name))
         .collect(Collectors.joining(",\n"));
+  }
+
+  private static String link(String text, String heading) {
+    return "[%s](#%s)".formatted(text, heading.toLowerCase(Locale.ROOT).replace(' ', '-'));
   }
 
   public static String exitCodes() {
@@ -54,8 +70,15 @@ public final class CommandReference {
     findCommonOptions();
     paragraphs.add("## Common options");
     addTable(List.copyOf(commonOptions.values()));
-    commands.forEach(this::addCommand);
+    commands.stream().filter(help -> !isEditor(help.commandSpec())).forEach(this::addCommand);
+    paragraphs.add("## " + PcsEditors.TITLE);
+    paragraphs.add("These commands change or list the configuration. " + PcsEditors.NOTE);
+    commands.stream().filter(help -> isEditor(help.commandSpec())).forEach(this::addCommand);
     return String.join("\n\n", paragraphs) + "\n";
+  }
+
+  private static boolean isEditor(CommandSpec command) {
+    return PcsEditors.contains(command) || (command.parent() != null && isEditor(command.parent()));
   }
 
   private void collect(CommandLine command) {
@@ -85,9 +108,10 @@ public final class CommandReference {
   private void addCommand(Help help) {
     CommandSpec command = help.commandSpec();
     boolean isTopLevel = command.parent().parent() == null;
-    paragraphs.add((isTopLevel ? "## " : "### ") + command.qualifiedName());
+    paragraphs.add((isTopLevel && !isEditor(command) ? "## " : "### ") + command.qualifiedName());
     addText(command.usageMessage().header());
     addText(command.usageMessage().description());
+    addLinksToEditors(command);
     Stream<Argument> ownOptions = options(help).filter(each -> !commonOptions.containsValue(each));
     addTable(Stream.concat(parameters(help), ownOptions).toList());
     List<String> common =
@@ -98,6 +122,18 @@ public final class CommandReference {
     String examples = String.join("\n", command.usageMessage().footer());
     if (!examples.isEmpty()) {
       paragraphs.add("```\n" + expand(examples).stripIndent() + "\n```");
+    }
+  }
+
+  private void addLinksToEditors(CommandSpec parent) {
+    String editors =
+        links(
+            subcommands(parent.commandLine())
+                .map(CommandLine::getCommandSpec)
+                .filter(PcsEditors::contains)
+                .map(CommandSpec::qualifiedName));
+    if (!editors.isEmpty()) {
+      paragraphs.add(link(PcsEditors.TITLE, PcsEditors.TITLE) + ":\n" + editors + ".");
     }
   }
 

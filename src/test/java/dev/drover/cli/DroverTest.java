@@ -57,7 +57,7 @@ class DroverTest {
   @CsvSource({
     "'', stonith, '  (fence|agent) '",
     "agent, drover worker, Exit codes",
-    "resource, Groups and clones:, Commands:",
+    "resource, Find agents:, Commands:",
     "resource create, --force, --simulate",
     "node standby, --dry-run, --force",
     "cluster init, --worker, --agent|--output=",
@@ -106,17 +106,18 @@ class DroverTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"drover", "resource"})
-  void everyCommandIsInExactlyOneGroup(String parent) {
+  @ValueSource(strings = {"", "resource", "stonith", "cluster", "node"})
+  void everyCommandIsAnEditorOrInExactlyOneGroup(String parent) {
     CommandLine drover = new CommandLine(new Drover());
     assertEquals(
         drover.getSubcommands().getOrDefault(parent, drover).getSubcommands().values().stream()
             .filter(command -> !command.getCommandSpec().usageMessage().hidden())
+            .filter(command -> !PcsEditors.contains(command.getCommandSpec()))
             .map(CommandLine::getCommandName)
             .distinct()
             .sorted()
             .toList(),
-        CommandGroup.BY_COMMAND.get(parent).stream()
+        CommandGroup.BY_COMMAND.get(("drover " + parent).strip()).stream()
             .flatMap(group -> group.commands().stream())
             .sorted()
             .toList());

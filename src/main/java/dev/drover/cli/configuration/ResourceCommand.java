@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 /** Implements {@code drover resource}, which changes, lists, moves and bans resources. */
 @Command(
     name = "resource",
-    description = "Create, change, move, clean up or debug resources.",
+    description = "Move, restart, clean up, debug or edit resources.",
     subcommands = {
       ResourceCheckCommand.class,
       ResourceDebugCommand.class,
