@@ -1,7 +1,7 @@
 """Judges the records of qemu/write-records by the guests' serial ports and disks, without asking Drover."""
 import time
 
-from lib.qemu_guest import TIMEOUT, Guest
+from lib.qemu_guest import Guest
 
 RECORDS = "/srv/data/records"
 FURTHER_RECORDS = 50
@@ -10,9 +10,9 @@ FURTHER_RECORDS = 50
 def wait_for_records(guest: Guest) -> None:
     """Returns while a guest is writing."""
     before = len(guest.acknowledged())
-    end = time.monotonic() + TIMEOUT
+    end = time.monotonic() + guest.timeout
     while (count := len(guest.acknowledged()) - before) < FURTHER_RECORDS:
-        assert time.monotonic() < end, f"{guest.name} has synced {count} records in {TIMEOUT} s, expected {FURTHER_RECORDS}"
+        assert time.monotonic() < end, f"{guest.name} has synced {count} records in {guest.timeout} s, expected {FURTHER_RECORDS}"
         time.sleep(0.1)
 
 

@@ -3,14 +3,12 @@ import socket
 import subprocess
 import time
 
-TIMEOUT = 300  # seconds
-
 
 class Guest:
     """Boots from the folder that qemu/prepare has filled. The serial ports are console, commands, fence agent and records."""
 
-    def __init__(self, folder, number, accelerator):
-        self.folder, self.number, self.accelerator = folder, number, accelerator
+    def __init__(self, folder, number, accelerator, timeout):
+        self.folder, self.number, self.accelerator, self.timeout = folder, number, accelerator, timeout
         self.name = f"node{number}"
         self.process = self.commands = self.fence_agent = None
 
@@ -26,7 +24,7 @@ class Guest:
                       "-device", f"virtio-net-pci,netdev=n{cable},romfile=,mac=52:54:00:00:0{cable}:0{self.number}"]
         ports = [socket.socketpair(), socket.socketpair()]
         for ours, theirs in ports:
-            ours.settimeout(TIMEOUT)
+            ours.settimeout(self.timeout)
             words += ["-chardev", f"socket,id=s{theirs.fileno()},fd={theirs.fileno()}", "-serial", f"chardev:s{theirs.fileno()}"]
         words += ["-chardev", f"file,id=records,path={self.name}.acknowledged,append=on", "-serial", "chardev:records"]
         words += ["-append", f"console=ttyS0 panic=-1 mitigations=off norandmaps run={self.folder} number={self.number}"]
@@ -62,7 +60,7 @@ class Guest:
             time.sleep(3)
 
     def wait_for(self, command):
-        return self.run(command, TIMEOUT)
+        return self.run(command, self.timeout)
 
     def serve_fencing(self, target):
         """Waits for this guest's fence agent, and turns its target off."""
