@@ -5,7 +5,6 @@ import dev.drover.model.config.Configuration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /** The cluster file into which a starter writes its service: a new or an existing one. */
 interface Destination {

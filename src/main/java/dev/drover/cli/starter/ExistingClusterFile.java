@@ -12,7 +12,6 @@ import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.RemoteNodes;
-import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.fact.Finding;
@@ -31,7 +30,8 @@ import java.util.Set;
 /** A cluster file to which a starter appends its resources and constraints, and nothing else. */
 final class ExistingClusterFile implements Destination {
   /** The findings that say that a lost node may go on running its services. */
-  private static final Set<String> MISSING_FENCING = Set.of("fencing-disabled", "no-fencing-device");
+  private static final Set<String> MISSING_FENCING =
+      Set.of("fencing-disabled", "no-fencing-device");
 
   private final Path file;
   private final String service;

@@ -50,7 +50,9 @@ enum KnownProgram {
   }
 
   private static Optional<KnownProgram> find(Program unit) {
-    return Stream.of(values()).filter(each -> unit.equals(new ServiceUnit(each.unit, false))).findFirst();
+    return Stream.of(values())
+        .filter(each -> unit.equals(new ServiceUnit(each.unit, false)))
+        .findFirst();
   }
 
   /**

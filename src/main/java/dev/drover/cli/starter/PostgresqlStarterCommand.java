@@ -82,7 +82,7 @@ final class PostgresqlStarterCommand extends StarterCommand {
     List<String> preparations = new ArrayList<>(addressOptions.addTo(values, names, address));
     preparations.add("Set up replication: see " + manual("postgresql.md"));
     findChosenMode().ifPresent(mode -> values.put("replication", mode));
-    ServiceLayout layout = new ServiceLayout(clone, List.of(clone), clone);
+    ServiceLayout layout = new ServiceLayout(clone, List.of(clone, names.part("address")), clone);
     return new Starter("postgresql", "postgresql", layout, values, preparations);
   }
 

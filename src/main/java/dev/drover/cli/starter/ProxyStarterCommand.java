@@ -68,7 +68,7 @@ final class ProxyStarterCommand extends StarterCommand {
         "Let the proxy listen on all addresses, because it also runs on a node without the address.");
     preparations.add(ServiceUnit.describeHandingOver(List.of(unit)));
     ServiceLayout layout =
-        new ServiceLayout(names.part("address"), List.of(names.main("proxies")), null);
+        new ServiceLayout(names.part("address"), List.of(names.main("proxies"), names.part("address")), null);
     return new Starter("proxy", "proxy", layout, values, preparations);
   }
 }

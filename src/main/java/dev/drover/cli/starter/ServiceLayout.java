@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param service the resource that an operator switches over
  * @param limited the resources that a choice of nodes applies to, of which the first waits for the
- *     services that it needs; all others follow these
+ *     services that it needs
  * @param promotable the clone whose promoted instance decides where the service runs, if any
  */
 record ServiceLayout(String service, List<String> limited, @Nullable String promotable) {

@@ -69,9 +69,7 @@ record StarterMachines(
    */
   void addTo(TemplateValues values, String first) {
     List<String> sorted = nodes.stream().sorted().toList();
-    values
-        .putList("nodes", sorted)
-        .putList("witnesses", witnesses);
+    values.putList("nodes", sorted).putList("witnesses", witnesses);
     if (!devicesOf(first).isEmpty()) {
       values.putList("devices-of-first", namesOf(devicesOf(first)));
     }

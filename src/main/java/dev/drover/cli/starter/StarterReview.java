@@ -1,31 +1,19 @@
 package dev.drover.cli.starter;
 
-import dev.drover.cli.common.Diagnostics;
-import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.cli.common.UsageException;
-import dev.drover.format.InputException;
-import dev.drover.format.yaml.ClusterFileReader;
-import dev.drover.loading.LocalAgents;
-import dev.drover.loading.LocalObservations;
+import dev.drover.format.InputException.InputProblem;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.status.ClusterState;
-import dev.drover.scheduler.Scheduler;
-import dev.drover.verification.Observations;
 import dev.drover.verification.Verification;
-import java.io.PrintWriter;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
-import dev.drover.format.InputException.InputProblem;
-import dev.drover.model.config.Configuration;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Judges the findings of {@code cluster verify} for a starter before it is written. */
 final class StarterReview {

@@ -83,7 +83,10 @@ abstract class ValidatorStarterCommand extends StarterCommand {
     @Override
     Starter createStarter(StarterNames names) {
       return createFor(
-          names, "cometbft", KeyFormat.COMETBFT, OptionValues.localUrl("--rpc-port", port, "/status"));
+          names,
+          "cometbft",
+          KeyFormat.COMETBFT,
+          OptionValues.localUrl("--rpc-port", port, "/status"));
     }
   }
 

@@ -199,7 +199,8 @@ class AddedServiceTest {
     Files.writeString(
         file,
         Files.readString(file)
-            .replace("constraints:\n", "constraints:\n  - {locate: mail, on: oak, score: -INFINITY}\n"));
+            .replace(
+                "constraints:\n", "constraints:\n  - {locate: mail, on: oak, score: -INFINITY}\n"));
 
     assertThat(CommandResult.run("test --strict", folder).expect(1)).contains("loses power");
   }

@@ -71,7 +71,8 @@ class StarterPairsTest {
       for (int second = 0; second < KINDS.size(); second++) {
         for (String machines : List.of(PAIR, THREE)) {
           boolean isInSample =
-              second == (first + 4) % KINDS.size() && machines.equals(first % 2 == 0 ? PAIR : THREE);
+              second == (first + 4) % KINDS.size()
+                  && machines.equals(first % 2 == 0 ? PAIR : THREE);
           if (Sweeps.IS_EXHAUSTIVE || isInSample) {
             pairs.add(
                 Arguments.of(
@@ -126,7 +127,9 @@ class StarterPairsTest {
         .results()
         .filter(found -> services.contains(found.group(1)))
         .forEach(found ->
-            actions.computeIfAbsent(found.group(1), first -> new ArrayList<>()).add(found.group(2)));
+            actions
+                .computeIfAbsent(found.group(1), first -> new ArrayList<>())
+                .add(found.group(2)));
     // Instances on different nodes act in any order.
     actions.values().forEach(list -> list.sort((a, b) -> nodeOf(a).compareTo(nodeOf(b))));
     return actions;
