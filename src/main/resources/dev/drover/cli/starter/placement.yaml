@@ -3,7 +3,7 @@ constraints:
   - {locate: ${resource}, on: ${node}, score: -INFINITY, discovery: never}
   %end
   %if voter-is-probed
-  # Drover does not look for the service on a node that only votes, nor guard it there. Do not install it there.
+  # Drover neither looks for the service on these nodes, nor guards it. Do not install it there.
     %each bans
   - {locate: ${resource}, on: ${node}, score: -INFINITY, discovery: never}
     %end

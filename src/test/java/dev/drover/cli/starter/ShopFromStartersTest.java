@@ -21,7 +21,6 @@ class ShopFromStartersTest {
         Background:
           Given the cluster in "cluster.yaml"
           And before the cluster starts, the start of "db" sets "master-db" to "1000"
-          When 1 minute passes
           Then "db" is promoted on "node1"
           And "db" was promoted before "app" was started
           And "db-address" was started before "app" was started

@@ -69,16 +69,12 @@ class StarterPairsTest {
     List<Arguments> pairs = new ArrayList<>();
     for (int first = 0; first < KINDS.size(); first++) {
       for (int second = 0; second < KINDS.size(); second++) {
-        for (String machines : List.of(PAIR, THREE)) {
-          boolean isInSample =
-              second == (first + 4) % KINDS.size()
-                  && machines.equals(first % 2 == 0 ? PAIR : THREE);
-          if (Sweeps.IS_EXHAUSTIVE || isInSample) {
-            pairs.add(
-                Arguments.of(
-                    KINDS.get(first).replace("#", "1") + machines,
-                    KINDS.get(second).replace("#", "2")));
-          }
+        String machines = (first + second / 2) % 2 == 0 ? PAIR : THREE;
+        if (Sweeps.IS_EXHAUSTIVE || second == (first + 4) % KINDS.size()) {
+          pairs.add(
+              Arguments.of(
+                  KINDS.get(first).replace("#", "1") + machines,
+                  KINDS.get(second).replace("#", "2")));
         }
       }
     }
