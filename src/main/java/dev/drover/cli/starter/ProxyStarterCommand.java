@@ -1,5 +1,6 @@
 package dev.drover.cli.starter;
 
+import dev.drover.format.ShellCommand;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +67,10 @@ final class ProxyStarterCommand extends StarterCommand {
             port -> values.put("endpoint", FloatingAddress.parse(address).withPage(port, "/")));
     preparations.add(
         "Let the proxy listen on all addresses, because it also runs on a node without the address.");
-    preparations.add(ServiceUnit.describeHandingOver(List.of(unit)));
+    // A unit that runs on every node has no guard, so it would start at each boot.
+    preparations.add(
+        "On every node, leave the start to Drover: systemctl disable --now "
+            + ShellCommand.quote(unit.name()));
     ServiceLayout layout =
         new ServiceLayout(names.part("address"), List.of(names.main("proxies"), names.part("address")), null);
     return new Starter("proxy", "proxy", layout, values, preparations);

@@ -65,7 +65,7 @@ final class ServiceClaims {
     return claim.kind().equals(NAME)
         ? "%s: found the name `%s` already, expected an unused one%nhint: choose another `%s`"
             .formatted(file, claim.value(), StarterNames.OPTION)
-        : "%s: found that `%s` already has the %s `%s`, expected one that no other service has"
+        : "%s: found that `%s` already has the %s `%s`, expected one that no other service has%nhint: to change that service, edit the file"
             .formatted(file, owner, claim.kind(), claim.value());
   }
 
@@ -97,6 +97,8 @@ final class ServiceClaims {
   private void addProgram(String id, AgentId agent, Map<String, String> parameters) {
     if (agent.mayBeUnit() || agent.standard().equals("lsb")) {
       add(id, "unit", UnitName.complete(agent.type()));
+      // A timer includes its job, which usually has the same name.
+      add(id, "unit", UnitName.complete(agent.type().replaceFirst("\\.timer$", "")));
     } else if (agent.isComposeProject()) {
       String name = List.of("docker", "podman").contains(agent.type()) ? id : agent.type();
       add(id, "Compose project", parameters.getOrDefault("project", name));

@@ -52,6 +52,7 @@ class AddedServiceTest {
           service --unit mail --name no                          | no word of YAML
           service --unit mail --name ../mail                     | a name such as shop
           service --unit nginx --name mail                       | `web` already has the unit `nginx.service`
+          service --unit nginx.timer                             | `web` already has the unit `nginx.service`
           proxy --unit nginx --address 192.0.2.10/24             | `web` already has the unit
           service --unit compose:/opt/wiki --name mail           | `wiki` already has the Compose project `wiki`
           service --unit mail --address 2001:db8:0::0010/64      | `ip` already has the address
