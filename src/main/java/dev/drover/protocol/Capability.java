@@ -36,7 +36,10 @@ public enum Capability {
   SHARED_TRIAL(8),
 
   /** The node reads the journal of a unit. An older worker would not answer at all. */
-  JOURNAL(8);
+  JOURNAL(8),
+
+  /** The node knows a check's {@code on-fail}. An older one would fail each monitor with it. */
+  REPORTING_CHECKS(8);
 
   /** The oldest release whose nodes and commands are supported. */
   public static final String OLDEST_RELEASE = "0.7.0";

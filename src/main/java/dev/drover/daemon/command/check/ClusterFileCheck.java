@@ -11,7 +11,11 @@ import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.ResourceCheck;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.protocol.Capability;
+import dev.drover.protocol.NeededWithout;
+import java.util.stream.Stream;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.signer.OtherSignerCodes;
 import java.util.List;
@@ -63,6 +67,30 @@ public final class ClusterFileCheck {
     checkOtherSignerCodes(name, configuration, present);
     checkHealthChecks(name, configuration);
     checkSecretFiles(name, configuration, present);
+    checkReportingChecks(name, configuration, present);
+  }
+
+  @NeededWithout(Capability.REPORTING_CHECKS)
+  private void checkReportingChecks(
+      String name, Configuration configuration, Configuration present) {
+    List<String> older =
+        Stream.concat(members.get().stream(), configuration.nodes().stream().map(NodeConfig::name))
+            .distinct()
+            .filter(node -> protocolVersions.hasReportedOlder(node, Capability.REPORTING_CHECKS))
+            .toList();
+    if (!older.isEmpty()
+        && !reportingChecksOf(present).containsAll(reportingChecksOf(configuration))) {
+      throw new IllegalArgumentException(
+          "%s: found a check with `on-fail: report`, expected none while %s runs %s, which would restart the service for it%nhint: upgrade every node first"
+              .formatted(name, String.join(", ", older), Capability.OLDEST_RELEASE));
+    }
+  }
+
+  private static List<List<String>> reportingChecksOf(Configuration configuration) {
+    return ResourceCheck.in(configuration).stream()
+        .filter(each -> each.check().onlyReports())
+        .map(each -> List.of(each.resource(), each.check().name()))
+        .toList();
   }
 
   /** No reader validates the checks and role commands of a CIB. */

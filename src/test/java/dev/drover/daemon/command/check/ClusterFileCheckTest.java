@@ -42,6 +42,23 @@ class ClusterFileCheckTest {
   }
 
   @Test
+  void rejectsANewCheckThatOnlyReportsUntilEveryNodeIsUpgraded() throws Exception {
+    String text =
+        "{nodes: [a, b, w], resources: [{primitive: r, agent: 'lsb:r', checks: {c: {command: 'true', on-fail: report}}}]}";
+    Configuration file = ClusterFileReader.read(text, "test").configuration();
+    NodeProtocolVersions versions = new NodeProtocolVersions("a", warning -> {});
+    var check = new ClusterFileCheck(() -> List.of("a", "b"), versions);
+
+    versions.recordVersion("w", new LogStatus("w", 1, "6c2f", true, false, false, 7, true));
+    assertThatThrownBy(() -> check.checkAddedOptions("c.yaml", file, Configuration.EMPTY))
+        .hasMessageContaining("`on-fail: report`, expected none while w runs 0.7.0");
+    check.checkAddedOptions("c.yaml", file, file);
+
+    versions.recordVersion("w", new LogStatus("w", 1, "6c2f", true, false, false, 8, true));
+    check.checkAddedOptions("c.yaml", file, Configuration.EMPTY);
+  }
+
+  @Test
   void acceptsSecretFileOfAnAlert() throws Exception {
     String text =
         "{nodes: [a, b], alerts: [{alert: m, path: /m, parameters: {password: 'secret-file:/a'}}]}";
