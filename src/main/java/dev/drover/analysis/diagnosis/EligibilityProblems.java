@@ -2,7 +2,9 @@ package dev.drover.analysis.diagnosis;
 
 import dev.drover.model.Grouping;
 import dev.drover.model.Role;
+import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Decision;
@@ -92,7 +94,7 @@ public final class EligibilityProblems {
     List<String> eligible =
         decision.assessment().nodes().stream()
             .map(NodeAssessment::name)
-            .filter(node -> !marked.nodes.contains(node))
+            .filter(node -> !marked.nodes.contains(node) && !isKeptFrom(marked, node))
             .toList();
     String cause;
     Remedy safeStep;
@@ -176,7 +178,17 @@ public final class EligibilityProblems {
                 || node.standby()
                 || marked.runsOn(node.name())
                 || isPlacedOn(marked, node.name()))
-        .map(NodeAssessment::name);
+        .map(NodeAssessment::name)
+        .filter(node -> !isKeptFrom(marked, node));
+  }
+
+  /** Whether the file limits the service to other nodes. The agent marks such a node too. */
+  private boolean isKeptFrom(Marked marked, String node) {
+    return state.configuration().locations().stream()
+        .filter(each -> !LocationConstraint.isMadeByCommand(each.id()) && each.role() == null)
+        .filter(each -> marked.service.equals(each.resource()) && node.equals(each.node()))
+        .flatMap(each -> Stream.ofNullable(each.score()))
+        .anyMatch(Score::isMinusInfinity);
   }
 
   private boolean isPlacedOn(Marked marked, String node) {

@@ -336,6 +336,23 @@ class EligibilityTest {
   }
 
   @Test
+  void nodeWithoutTheDatabaseIsNoStandby() {
+    try (ScriptedCluster cluster = new ScriptedCluster(setup(3))) {
+      cluster.start(
+          file(setup(3), "n1")
+              .replace(
+                  "constraints:\n",
+                  "constraints:\n  - {locate: db-clone, on: n3, score: -INFINITY}\n"));
+      awaitPrimary(cluster, "n1");
+
+      tool(cluster, "n1").mark("n2 n3");
+      cluster.runFor(Duration.ofSeconds(10));
+
+      assertThat(oneLine(cluster.status())).contains("only one copy, on n1: n2 is not eligible");
+    }
+  }
+
+  @Test
   void serviceWaitsForAPrimaryThatWasAlone() {
     try (ScriptedCluster cluster = new ScriptedCluster(setup(2))) {
       cluster.simulation.monitorsReadiness = true;
