@@ -112,6 +112,13 @@ Resources:
       A service has been started, but its default monitor has never found it
       running. It may be a job that should exit, so Drover leaves it alone.
       Restart it, or disable the monitor of such a job.
+  job-failed:
+    see: docs/services.md
+    text: |-
+      The unit that a timer starts has failed. The timer keeps running, and this
+      counts as no failure of its resource. `drover why RESOURCE` shows the job's
+      journal. After a run has succeeded, or after `systemctl reset-failed JOB`,
+      run `drover resource cleanup RESOURCE`.
   foreign-start:
     see: docs/services.md
     text: |-

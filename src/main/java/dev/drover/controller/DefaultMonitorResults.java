@@ -100,7 +100,13 @@ final class DefaultMonitorResults {
     AgentId agent = operation.entry().agent();
     return SignerConflict.isReportedBy(agent, result)
         || StrayContainer.isReportedBy(result)
-        || (!mayBeEndOfJob(agent, result) && hasStartedUnderDefaults(operation));
+        || (!mayBeEndOfJob(agent, result)
+            && (isTimer(agent) || hasStartedUnderDefaults(operation)));
+  }
+
+  /** A timer also counts as found if only its job runs, and must then be started. */
+  private static boolean isTimer(@Nullable AgentId agent) {
+    return agent != null && agent.isTimer();
   }
 
   /**

@@ -97,6 +97,11 @@ public record AgentCall(
     return new AgentCall(agent, resource, newTask, Duration.ZERO, rest, parameters, metaAttributes);
   }
 
+  /** Whether a meta attribute is {@code true}. */
+  public boolean isSet(String metaAttribute) {
+    return Boolean.parseBoolean(metaAttributes.get(metaAttribute));
+  }
+
   /** Whether this is the recurring monitor of a promoted instance. */
   public boolean expectsPromoted() {
     return Role.parse(metaAttributes.getOrDefault("role", "")).equals(Optional.of(Role.PROMOTED));

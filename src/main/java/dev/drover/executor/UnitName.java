@@ -22,6 +22,11 @@ public final class UnitName {
         : configuredName + ".service";
   }
 
+  /** Whether a name is that of a timer. */
+  public static boolean isTimer(String unit) {
+    return unit.endsWith(".timer");
+  }
+
   /** Returns why a full name is invalid, or null if it is valid. */
   public static @Nullable String findProblem(String unit) {
     if (!VALID_NAME.matcher(unit).matches()) {

@@ -27,6 +27,11 @@ public record AgentId(String standard, @Nullable String provider, String type) {
     return standard.equals("systemd") || standard.equals("service");
   }
 
+  /** True for a timer of systemd, whose resource includes the unit that it starts. */
+  public boolean isTimer() {
+    return mayBeUnit() && type.endsWith(".timer");
+  }
+
   /** True if Compose runs the service. */
   public boolean isComposeProject() {
     return standard.equals("compose");

@@ -166,7 +166,7 @@ public final class TestEnvironment extends SystemEnvironment {
 
   @Override
   public StartGuards startGuards() {
-    return (resources, whenEnded) -> whenEnded.accept(Optional.empty());
+    return (resources, unguarded, whenEnded) -> whenEnded.accept(Optional.empty());
   }
 
   /** Ignores a Pacemaker on the machine that runs the tests. */

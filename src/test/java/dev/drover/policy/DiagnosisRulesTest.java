@@ -10,6 +10,7 @@ import dev.drover.model.fact.ObservedDeparture;
 import dev.drover.model.fact.ObservedDoubleRun;
 import dev.drover.model.fact.ObservedFailure;
 import dev.drover.model.fact.ObservedFencing;
+import dev.drover.model.fact.ObservedJobFailure;
 import dev.drover.model.fact.ObservedMode;
 import dev.drover.model.fact.ObservedMove;
 import dev.drover.model.fact.ObservedNetworkLoss;
@@ -117,6 +118,10 @@ class DiagnosisRulesTest {
             failure("start"),
             STOP,
             new ObservedNode("web", false, false, true, false, false, "")),
+        finds(
+            "job-failed REPAIR_JOB",
+            web("wanted active"),
+            new ObservedJobFailure("web", "a", "on a")),
         finds("double-run FIND_FOREIGN_START", web("wanted"), STOP, new ObservedDoubleRun("web")),
         finds("other-signer STOP_OTHER_SIGNER", web("wanted"), STOP, OTHER_SIGNER),
         finds(

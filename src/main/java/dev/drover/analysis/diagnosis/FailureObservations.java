@@ -5,11 +5,14 @@ import dev.drover.controller.dispatch.EventLine;
 import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.ClusterStatusData.FailCountEntry;
 import dev.drover.format.report.FailedOperation;
+import dev.drover.model.AgentId;
 import dev.drover.model.Grouping;
 import dev.drover.model.Score;
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.fact.ObservedCheckFailure;
 import dev.drover.model.fact.ObservedDoubleRun;
 import dev.drover.model.fact.ObservedFailure;
+import dev.drover.model.fact.ObservedJobFailure;
 import dev.drover.model.fact.ObservedOtherSigner;
 import dev.drover.model.fact.ObservedOverdueOperation;
 import dev.drover.model.plan.Decision;
@@ -68,13 +71,38 @@ final class FailureObservations {
                     each -> InstanceName.primitiveOf(each.resource()),
                     FailCountEntry::count,
                     Score::plus));
-    FailedOperation.of(state.status()).stream()
+    List<FailedOperation> failures = FailedOperation.of(state.status());
+    failures.stream().filter(this::isOfJob).forEach(this::addJobFailure);
+    failures.stream()
+        .filter(failed -> !isOfJob(failed))
         .collect(Grouping.by(FailureObservations::failureKey))
         .values()
         .forEach(same -> addFailure(same, failCounts));
     ServiceHealth.findFailures(observation).forEach(this::addCheckFailure);
     observation.overdueOperations().forEach(this::addOverdue);
     return facts;
+  }
+
+  /** The monitor of a timer is degraded after its job has failed. */
+  private boolean isOfJob(FailedOperation failed) {
+    return failed.result().exitCode() == OcfExitCode.DEGRADED
+        && observation
+            .state()
+            .configuration()
+            .findResource(InstanceName.primitiveOf(failed.resource()))
+            .map(ResourceConfig::agent)
+            .filter(AgentId::isTimer)
+            .isPresent();
+  }
+
+  private void addJobFailure(FailedOperation failed) {
+    Instant at = failed.at();
+    String time = at == null ? "" : " at " + AssessmentReport.date(at);
+    facts.add(
+        new ObservedJobFailure(
+            InstanceName.primitiveOf(failed.resource()),
+            failed.node(),
+            "on %s%s: %s".formatted(failed.node(), time, reason(failed.result()))));
   }
 
   private void addFailure(List<FailedOperation> sameFailure, Map<String, Score> failCounts) {

@@ -46,7 +46,7 @@ final class TrainingEnvironment extends SystemEnvironment {
 
   @Override
   public StartGuards startGuards() {
-    return (resources, whenEnded) -> whenEnded.accept(Optional.empty());
+    return (resources, unguarded, whenEnded) -> whenEnded.accept(Optional.empty());
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.drover.controller.dispatch;
 import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.executor.AgentResult;
 import dev.drover.explanation.reason.Sentences;
+import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;
 import dev.drover.model.signer.HandoverWait;
@@ -145,8 +146,19 @@ public record EventLine(
   /** Describes the result of an operation that belongs to a decision. */
   public static EventLine operationFinished(
       PlannedOperation operation, OperationResult result, LeaderToken decision) {
+    if (isOfTimer(operation) && result.exitCode() == OcfExitCode.DEGRADED) {
+      String text =
+          "%s on %s: job failed%s"
+              .formatted(operation.entry().resource(), operation.node(), details(result.reason()));
+      return new EventLine(text, true, decision);
+    }
     return new EventLine(
         operationFinished(operation, result), isFailure(operation, result), decision);
+  }
+
+  private static boolean isOfTimer(PlannedOperation operation) {
+    AgentId agent = operation.entry().agent();
+    return agent != null && agent.isTimer();
   }
 
   /**
@@ -166,6 +178,10 @@ public record EventLine(
   private static String operationFinished(PlannedOperation operation, OperationResult result) {
     String subject = subject(operation);
     if (operation.isExpectedResult(result)) {
+      if (isOfTimer(operation) && operation.entry().task() == Task.STOP) {
+        // The reason says what has become of the job.
+        return subject + " succeeded" + details(result.reason());
+      }
       boolean isDegraded = result.exitCode() != operation.entry().expectedRc();
       return subject + " succeeded" + (isDegraded ? resultDetails(operation, result) : "");
     }

@@ -14,6 +14,7 @@ import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.systemd.UnitJournal;
 import dev.drover.model.AgentId;
 import dev.drover.model.guard.GuardedService;
+import dev.drover.model.guard.UnguardedUnits;
 import dev.drover.model.status.Autostarts;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
@@ -42,6 +43,7 @@ import dev.drover.protocol.ResponseData;
 import dev.drover.protocol.TypedResults;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -179,11 +181,16 @@ public final class AgentQuestionHandler {
 
   private void guardUnits(GuardUnits units, Consumer<CommandResponse> respond) {
     Map<String, GuardedService> resources = new TreeMap<>();
+    List<AgentId> unguarded = new ArrayList<>();
     units
         .agentsByResource()
-        .forEach((resource, agent) -> resources.put(resource, GuardedService.parse(agent)));
+        .forEach((resource, entry) ->
+            UnguardedUnits.parse(entry)
+                .ifPresentOrElse(
+                    unguarded::add, () -> resources.put(resource, GuardedService.parse(entry))));
     startGuards.replaceAll(
         resources,
+        unguarded,
         failure ->
             loop.execute(() ->
                 respond.accept(

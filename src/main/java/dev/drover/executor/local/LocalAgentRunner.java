@@ -231,7 +231,9 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
     if (call.agent().isComposeProject()) {
       return stoppedProjects.watch(call, whenStarted);
     }
-    return unitOf(call.agent()).map(unit -> systemdAgent.watch(unit, whenStarted)).orElse(() -> {});
+    return unitOf(call.agent())
+        .map(unit -> systemdAgent.watch(unit, call.metaAttributes(), whenStarted))
+        .orElse(() -> {});
   }
 
   /** Cancels all running operations. */

@@ -1,6 +1,7 @@
 package dev.drover.executor.local;
 
 import dev.drover.executor.StartGuards;
+import dev.drover.executor.UnitName;
 import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.compose.ProjectPolicyRemover;
 import dev.drover.executor.process.ProgramRunner;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Guards the units and Compose projects of this machine. */
 public final class LocalStartGuards implements StartGuards {
@@ -50,7 +52,8 @@ public final class LocalStartGuards implements StartGuards {
   /** A node that has no leader gets no request, but still has the guards of an earlier one. */
   private void watchGuardedUnits() {
     try {
-      Set<String> units = SystemdAgent.isAvailable() ? Set.copyOf(unitGuards.list()) : Set.of();
+      Set<String> units =
+          SystemdAgent.isAvailable() ? Set.copyOf(unitGuards.listResources()) : Set.of();
       var unused = guardAndWatchContainers(Map.of(), units);
     } catch (IOException unreadable) {
       // The next request reports that.
@@ -59,10 +62,12 @@ public final class LocalStartGuards implements StartGuards {
 
   @Override
   public void replaceAll(
-      Map<String, GuardedService> resources, Consumer<Optional<String>> whenEnded) {
+      Map<String, GuardedService> resources,
+      List<AgentId> unguarded,
+      Consumer<Optional<String>> whenEnded) {
     // The thread may be busy for long, and a permit must not follow the probe that takes it back.
     updateLentPermits(resources);
-    thread.execute(() -> guard(resources, whenEnded));
+    thread.execute(() -> guard(resources, unguarded, whenEnded));
   }
 
   private void updateLentPermits(Map<String, GuardedService> resources) {
@@ -75,11 +80,14 @@ public final class LocalStartGuards implements StartGuards {
     units.forEach(agents::leaveToOperator);
   }
 
-  private void guard(Map<String, GuardedService> resources, Consumer<Optional<String>> whenEnded) {
+  private void guard(
+      Map<String, GuardedService> resources,
+      List<AgentId> unguarded,
+      Consumer<Optional<String>> whenEnded) {
     // Without systemd, nothing can start a unit.
     boolean hasSystemd = SystemdAgent.isAvailable();
     Map<String, Guard> units = hasSystemd ? unitsOf(resources) : Map.of();
-    Optional<String> ofUnits = hasSystemd ? guardUnits(units) : Optional.empty();
+    Optional<String> ofUnits = hasSystemd ? guardUnits(units, unguarded) : Optional.empty();
     var unused =
         guardAndWatchContainers(resources, units.keySet())
             .thenAccept(found -> whenEnded.accept(ofUnits.or(found::danger)));
@@ -134,16 +142,21 @@ public final class LocalStartGuards implements StartGuards {
         found -> new GuardedContainers(found.areStarted(), ofProjects.or(found::danger)));
   }
 
-  private Optional<String> guardUnits(Map<String, Guard> units) {
+  private Optional<String> guardUnits(Map<String, Guard> units, List<AgentId> unguarded) {
+    // Even under a strict guard, the standing permit of a timer admits its job.
     List<String> withStandingPermits =
         units.entrySet().stream()
-            .filter(each -> !each.getValue().kind().isStrict())
+            .filter(each -> !each.getValue().kind().isStrict() || UnitName.isTimer(each.getKey()))
             .map(Map.Entry::getKey)
             .toList();
     // If systemd does not answer, the guards still come first. A later call adds the permits.
     agents.permitRunning(withStandingPermits).exceptionally(unanswered -> null).join();
+    Set<String> unguardedUnits =
+        unguarded.stream()
+            .flatMap(agent -> agents.unitOf(agent).stream())
+            .collect(Collectors.toSet());
     try {
-      unitGuards.replaceAll(units);
+      unitGuards.replaceAll(units, unguardedUnits);
       return Optional.empty();
     } catch (IOException failure) {
       return Optional.of(String.valueOf(failure.getMessage()));

@@ -7,6 +7,7 @@ import dev.drover.executor.UnitName;
 import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.systemd.SystemdAgent;
 import dev.drover.model.AgentId;
+import dev.drover.model.plan.TimerVariables;
 import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.Collections;
@@ -58,9 +59,21 @@ final class LocalTimeoutAdvisor implements TimeoutAdvisor {
     }
     String unit = UnitName.complete(agent.type());
     if (agent.mayBeUnit() && UnitName.findProblem(unit) == null && SystemdAgent.isAvailable()) {
-      return withMargin(units.findTimeout(unit, call.task(), unlimited));
+      return withMargin(
+          agent.isTimer() && call.task() == Task.STOP
+              ? findTimeToEndJob(call)
+              : units.findTimeout(unit, call.task(), unlimited));
     }
     return CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  /** A shutdown with little time shortens the wait. */
+  private CompletableFuture<Optional<Duration>> findTimeToEndJob(AgentCall stop) {
+    Duration wait =
+        stop.isSet(TimerVariables.INTERRUPTS_JOB)
+            ? Duration.ZERO
+            : Collections.min(List.of(TimerVariables.DEFAULT_WAIT, unlimited.dividedBy(2)));
+    return units.findJobStopTime(stop, unlimited).thenApply(found -> found.map(wait::plus));
   }
 
   private static CompletableFuture<Optional<Duration>> withMargin(

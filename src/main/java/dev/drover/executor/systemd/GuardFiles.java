@@ -2,6 +2,8 @@ package dev.drover.executor.systemd;
 
 import dev.drover.model.guard.StartGuard;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +23,17 @@ final class GuardFiles {
       [Unit]
       %s
       Wants=%s
+      """;
+
+  private static final String TIMERS_SETTING = "X-DroverTimers=";
+
+  private static final String JOB_DROP_IN =
+      """
+      # Made by Drover for the job of %1$s, which may be running on another node.
+      # This unit can start only on the node where the cluster runs that timer. See `drover status`.
+      [Unit]
+      %2$s
+      %3$s%1$s
       """;
 
   private static final String EXPLAINER =
@@ -62,6 +75,23 @@ final class GuardFiles {
     return DROP_IN.formatted(
             resource, adviceOf(guard).replace("%i", unit), KIND_SETTING + guard, explainer)
         + forEachPermit("AssertPathExists=|", unit, guard);
+  }
+
+  /**
+   * Returns the drop-in of a {@link TimerJob}. systemd cannot tell a timer's start from any other,
+   * so the guard is never strict. It has no explainer, which would look for the job's own permits.
+   */
+  static String dropInOfJob(List<String> timers) {
+    String header =
+        JOB_DROP_IN.formatted(
+            String.join(" ", timers), KIND_SETTING + StartGuard.DEFAULT, TIMERS_SETTING);
+    return timers.stream()
+        .map(timer -> forEachPermit("AssertPathExists=|", timer, StartGuard.DEFAULT))
+        .collect(Collectors.joining("", header, ""));
+  }
+
+  static boolean isOfJob(String dropIn) {
+    return dropIn.lines().anyMatch(line -> line.startsWith(TIMERS_SETTING));
   }
 
   /** Returns the kind of a drop-in. Those of release 0.7.0 name none. */

@@ -1,5 +1,6 @@
 package dev.drover.executor.systemd;
 
+import dev.drover.executor.UnitName;
 import dev.drover.executor.systemd.SystemdService.UnitProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -300,7 +301,16 @@ record ServiceState(
   }
 
   boolean remainsAfterExit() {
-    return Boolean.TRUE.equals(property("RemainAfterExit"));
+    return isOn("RemainAfterExit");
+  }
+
+  boolean isTimer() {
+    return UnitName.isTimer(status.name);
+  }
+
+  /** Checks a property that is a flag. */
+  boolean isOn(String name) {
+    return Boolean.TRUE.equals(property(name));
   }
 
   /** Checks whether the prefix {@code +} or {@code !} exempts the main command from its user. */

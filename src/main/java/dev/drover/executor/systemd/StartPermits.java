@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A <em>standing</em> permit passes only the default guard, and outlasts the daemon. It exists
  * while this node holds the claim, so it must be revoked before any result that ends the claim.
  *
+ * <p>Each permit of a timer also passes the guard of its {@link TimerJob}.
+ *
  * <p>The leader may also <em>lend</em> a standing permit for a stopped unit that it does not
  * manage. Only a recurring monitor leaves that in place, because a probe precedes the next start.
  */
@@ -81,6 +83,10 @@ final class StartPermits {
 
   void lendStanding(String unit) {
     files.writeNote(unit, STANDING_FILE_NAME, LENT);
+  }
+
+  boolean hasStanding(String unit) {
+    return files.readNote(unit, STANDING_FILE_NAME).isPresent();
   }
 
   boolean isStandingLent(String unit) {

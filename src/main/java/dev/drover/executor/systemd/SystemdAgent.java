@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  * is activating or deactivating, or has a queued start that no guard will refuse, and for a while
  * after {@linkplain OperatorRestarts an operator's stop}. A missing unit gives exit code 5 with
  * status 7 (not installed), but can be stopped.
+ *
+ * <p>A timer includes its {@link TimerJob}. After a failed run, its monitor gives exit code 190.
  *
  * <p>If D-Bus or systemd is unreachable for too long, the result is exit code 1 with status 4
  * (error). A timeout or a cancellation cancels the job, but does not revert its effects.
@@ -138,14 +141,16 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
   }
 
   /**
-   * Watches a stopped unit until it, a member or a container of it starts, or the result is
+   * Watches a stopped unit until it, a member, job or container of it starts, or the result is
    * cancelled.
    *
    * @param unit a full and valid name
+   * @param metaAttributes those of its last call
    * @param whenStarted runs at most once, and must not block
    */
-  public RunningCall watch(String unit, Runnable whenStarted) {
-    UmbrellaWatch watch = new UmbrellaWatch(sharedState, stoppedUnits, unit, whenStarted);
+  public RunningCall watch(String unit, Map<String, String> metaAttributes, Runnable whenStarted) {
+    UmbrellaWatch watch =
+        new UmbrellaWatch(sharedState, stoppedUnits, unit, metaAttributes, whenStarted);
     onAgentThread(watch::start);
     return () -> onAgentThread(watch::cancel);
   }
@@ -207,6 +212,23 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
     return query(
             connection -> connection.requestStatus(unit).thenCompose(connection::requestSettings))
         .thenApply(service -> new UnitTimeouts(service, unlimited).of(task));
+  }
+
+  /**
+   * Returns the time that systemd allows the stop of the unit that a timer starts.
+   *
+   * @param call the stop of the timer
+   * @return empty if the timer has no such unit of its own; fails if systemd does not answer
+   */
+  public CompletableFuture<Optional<Duration>> findJobStopTime(AgentCall call, Duration unlimited) {
+    String timer = call.agent().type();
+    TimerJob job = new TimerJob(sharedState, timer, call.metaAttributes());
+    return query(connection ->
+            connection
+                .requestStatus(timer)
+                .thenCompose(connection::requestServiceState)
+                .thenCompose(state -> job.find(connection, state)))
+        .thenApply(found -> found.map(each -> new UnitTimeouts(each.unit(), unlimited).ofStop()));
   }
 
   /** See {@link ServiceQueries#findContainers}; the unit's name must be full and valid. */

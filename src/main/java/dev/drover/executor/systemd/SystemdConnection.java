@@ -1,5 +1,6 @@
 package dev.drover.executor.systemd;
 
+import dev.drover.executor.UnitName;
 import dev.drover.executor.systemd.SystemdManager.UnitProperty;
 import dev.drover.executor.systemd.SystemdService.UnitProcess;
 import java.util.List;
@@ -139,7 +140,7 @@ final class SystemdConnection {
           call(
               connection.getRemoteObject(SystemdManager.BUS_NAME, path, Properties.class),
               "GetAll",
-              isService ? ALL_INTERFACES : UNIT_INTERFACE);
+              isService || UnitName.isTimer(status.name) ? ALL_INTERFACES : UNIT_INTERFACE);
       if (!isService) {
         return properties.thenApply(values -> new ServiceState(status, values, List.of()));
       }
@@ -171,6 +172,20 @@ final class SystemdConnection {
 
   void releaseUnit(String unit) {
     call(manager, "unrefUnit", unit).exceptionally(ignored -> null);
+  }
+
+  /** Sends a signal to all processes of a unit, if it has any. */
+  void signalProcesses(String unit, int signal) {
+    call(manager, "killUnit", unit, "all", signal).exceptionally(ignored -> null);
+  }
+
+  CompletableFuture<Void> resetFailed(String unit) {
+    return call(manager, "resetFailedUnit", unit);
+  }
+
+  /** Removes what an inactive unit has stored. */
+  CompletableFuture<Void> cleanState(String unit) {
+    return call(manager, "cleanUnit", unit, List.of("state"));
   }
 
   /** Makes systemd read the files of all units again. */

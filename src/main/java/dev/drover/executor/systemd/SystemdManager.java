@@ -63,6 +63,27 @@ public interface SystemdManager extends DBusInterface {
   @DBusMemberName("UnrefUnit")
   void unrefUnit(String unit);
 
+  /**
+   * Sends a signal to processes of a unit.
+   *
+   * @param whom such as {@code all}
+   * @param signal boxed, because the library finds a method by the classes of the arguments
+   */
+  @DBusMemberName("KillUnit")
+  void killUnit(String unit, String whom, Integer signal);
+
+  /** Makes a failed unit inactive. */
+  @DBusMemberName("ResetFailedUnit")
+  void resetFailedUnit(String unit);
+
+  /**
+   * Removes files of an inactive unit.
+   *
+   * @param kinds such as {@code state}, which for a timer is the stamp of its last run
+   */
+  @DBusMemberName("CleanUnit")
+  void cleanUnit(String unit, List<String> kinds);
+
   /** Reads the files of all units again, and returns when this is done. */
   @DBusMemberName("Reload")
   void reload();

@@ -8,6 +8,7 @@ import dev.drover.model.task.Task;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * The units that stop with one of the {@link Umbrellas} because of {@code PartOf=}. It may be
@@ -26,6 +27,11 @@ final class UmbrellaMembers {
   /** Returns the members of a unit; none unless it is an umbrella. */
   static UmbrellaMembers of(UnitOperation operation, ServiceState state) {
     return new UmbrellaMembers(operation, Umbrellas.membersOf(operation.unit, state));
+  }
+
+  /** Returns the job of a timer as its only member. */
+  static UmbrellaMembers ofJob(UnitOperation operation, JobState job) {
+    return new UmbrellaMembers(operation, List.of(job.name()));
   }
 
   /** Returns whether a member certainly runs. */
@@ -53,13 +59,22 @@ final class UmbrellaMembers {
 
   /** Waits for the stops that systemd has begun, completes them, and returns why one has failed. */
   CompletableFuture<Optional<String>> stop() {
+    return stopEach(unit -> run(unit, Task.MONITOR).thenCompose(settled -> run(unit, Task.STOP)));
+  }
+
+  /** Stops even a member that is starting, and returns why that has failed. */
+  CompletableFuture<Optional<String>> stopAtOnce() {
+    return stopEach(unit -> run(unit, Task.STOP));
+  }
+
+  private CompletableFuture<Optional<String>> stopEach(
+      Function<String, CompletableFuture<AgentResult>> stop) {
     CompletableFuture<Optional<String>> failure =
         CompletableFuture.completedFuture(Optional.empty());
     for (String unit : units) {
       failure =
           failure.thenCombine(
-              run(unit, Task.MONITOR).thenCompose(settled -> run(unit, Task.STOP)),
-              (first, result) -> first.or(() -> toFailure(result)));
+              stop.apply(unit), (first, result) -> first.or(() -> toFailure(result)));
     }
     return failure;
   }

@@ -8,7 +8,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices when a stopped unit starts, or one of its members if it is one of the {@link Umbrellas}.
+ * Notices when a stopped unit starts, or one of its members if it is one of the {@link Umbrellas},
+ * or its {@link TimerJob}.
  *
  * <p>Only the agent's thread uses this class.
  */
@@ -19,6 +20,7 @@ final class UmbrellaWatch {
   private final UnitOperation.SharedState shared;
   private final StoppedUnitWatch stoppedUnits;
   private final String unit;
+  private final TimerJob job;
   private final Runnable whenStarted;
   private final Map<String, Runnable> listeners = new HashMap<>();
   private @Nullable Future<?> timer;
@@ -28,10 +30,12 @@ final class UmbrellaWatch {
       UnitOperation.SharedState shared,
       StoppedUnitWatch stoppedUnits,
       String unit,
+      Map<String, String> metaAttributes,
       Runnable whenStarted) {
     this.shared = shared;
     this.stoppedUnits = stoppedUnits;
     this.unit = unit;
+    this.job = new TimerJob(shared, unit, metaAttributes);
     this.whenStarted = whenStarted;
   }
 
@@ -71,19 +75,42 @@ final class UmbrellaWatch {
     if (hasEnded) {
       return;
     }
+    if (state.isTimer()) {
+      job.name(state).ifPresent(name -> watch(name, () -> jobStarted(state)));
+      return;
+    }
     if (state.status().isLoaded() && !Umbrellas.mayHaveMembers(unit, state.text("Type"))) {
       stopListing();
     }
     for (String member : Umbrellas.membersOf(unit, state)) {
-      if (!stoppedUnits.isWatched(member)) {
-        Runnable listener = () -> memberStarted(member);
-        listeners.put(member, listener);
-        stoppedUnits.add(member, listener);
-      }
+      watch(member, () -> memberStarted(member));
     }
   }
 
-  /** A member with a guard is a resource itself, which the cluster may have started. */
+  private void watch(String member, Runnable listener) {
+    if (!stoppedUnits.isWatched(member)) {
+      listeners.put(member, listener);
+      stoppedUnits.add(member, listener);
+    }
+  }
+
+  /** After a run that is none of the timer's, the next turn watches the job again. */
+  private void jobStarted(ServiceState timerState) {
+    var unused =
+        shared
+            .bus()
+            .connection()
+            .thenCompose(connection -> job.find(connection, timerState))
+            .thenAcceptAsync(
+                found -> {
+                  if (found.isPresent() && !hasEnded) {
+                    report();
+                  }
+                },
+                shared.agentThread());
+  }
+
+  /** A member with a guard is part of another resource, which the cluster may have started. */
   private void memberStarted(String member) {
     if (UnitGuards.find(shared.guardFolder(), member).isEmpty()) {
       report();

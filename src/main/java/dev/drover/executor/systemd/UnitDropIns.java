@@ -142,6 +142,17 @@ final class UnitDropIns {
         .anyMatch(name -> path.endsWith("/" + name));
   }
 
+  /** Checks whether Drover runs a unit here as a resource. */
+  boolean isRunByDrover(String unit) {
+    return readNote(unit, FILE_NAME).isPresent();
+  }
+
+  /** Checks whether a unit has had a drop-in or a note since the boot. */
+  boolean hasDirectory(String unit) {
+    Path file = fileOf(unit, FILE_NAME);
+    return file != null && Files.isDirectory(Objects.requireNonNull(file.getParent()));
+  }
+
   /** Reads a file that Drover keeps beside the drop-ins of a unit. */
   Optional<String> readNote(String unit, String name) {
     try {

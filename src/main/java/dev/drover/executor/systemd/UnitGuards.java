@@ -1,5 +1,6 @@
 package dev.drover.executor.systemd;
 
+import dev.drover.executor.UnitName;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
@@ -13,12 +14,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -75,35 +79,66 @@ public final class UnitGuards {
     }
   }
 
+  /** Returns those among them that are not guarded as the job of a timer. */
+  public List<String> listResources() throws IOException {
+    return list().stream().filter(unit -> isResource(folder, unit)).toList();
+  }
+
   /**
-   * Guards these units and no others, and makes sure that systemd applies the guards.
+   * Guards these units, the jobs of the timers among them, and no others, and makes sure that
+   * systemd applies the guards.
    *
    * @param resources the guards by the full names of their units
+   * @param unguarded the units of other resources, which are no jobs
    */
-  public void replaceAll(Map<String, Guard> resources) throws IOException {
+  public void replaceAll(Map<String, Guard> resources, Set<String> unguarded) throws IOException {
     boolean hasChanged = false;
-    for (String unit : list()) {
-      if (!resources.containsKey(unit)) {
-        delete(fileOf(unit));
-        hasChanged = true;
-      }
-    }
     for (Map.Entry<String, Guard> each : resources.entrySet()) {
       String unit = each.getKey();
       Guard guard = each.getValue();
       hasChanged |= write(fileOf(unit), GuardFiles.dropIn(unit, guard.resource(), guard.kind()));
       hasChanged |= write(explainerOf(guard.kind()), GuardFiles.explainer(guard.kind()));
     }
+    Map<String, List<String>> timersByJob = findJobs(resources.keySet(), unguarded);
+    for (Map.Entry<String, List<String>> job : timersByJob.entrySet()) {
+      hasChanged |= write(fileOf(job.getKey()), GuardFiles.dropInOfJob(job.getValue()));
+    }
+    Set<String> guarded = new TreeSet<>(resources.keySet());
+    guarded.addAll(timersByJob.keySet());
+    for (String unit : list()) {
+      if (!guarded.contains(unit)) {
+        delete(fileOf(unit));
+        hasChanged = true;
+      }
+    }
     if (resources.isEmpty()) {
       for (StartGuard kind : StartGuard.values()) {
         delete(explainerOf(kind));
       }
     }
-    Map<String, UnitProperties> loaded = hasChanged ? Map.of() : showLoaded(resources.keySet());
+    putIntoForce(guarded, hasChanged);
+  }
+
+  /** Returns the timers of each job that is no resource itself. */
+  private Map<String, List<String>> findJobs(Set<String> guarded, Set<String> unguarded)
+      throws IOException {
+    Map<String, List<String>> timersByJob = new TreeMap<>();
+    for (String timer : guarded.stream().filter(UnitName::isTimer).sorted().toList()) {
+      CompletableFuture<Optional<List<String>>> answer = new CompletableFuture<>();
+      JobFinder.find(programs, timer, answer::complete);
+      answer.join().orElseThrow(() -> new IOException("systemd does not answer")).stream()
+          .filter(job -> !guarded.contains(job) && !unguarded.contains(job))
+          .forEach(job -> timersByJob.computeIfAbsent(job, none -> new ArrayList<>()).add(timer));
+    }
+    return timersByJob;
+  }
+
+  private void putIntoForce(Set<String> guarded, boolean hasChanged) throws IOException {
+    Map<String, UnitProperties> loaded = hasChanged ? Map.of() : showLoaded(guarded);
     // A reload without need would make systemd forget failed stop commands.
     if (hasChanged || !loaded.values().stream().allMatch(UnitGuards::isGuarded)) {
       reloadSystemd();
-      loaded = showLoaded(resources.keySet());
+      loaded = showLoaded(guarded);
     }
     for (Map.Entry<String, UnitProperties> unit : loaded.entrySet()) {
       if (!isGuarded(unit.getValue())) {
@@ -124,9 +159,17 @@ public final class UnitGuards {
 
   /** Returns the kind of a unit's guard in a directory; empty if it has none. */
   static Optional<StartGuard> find(Path folder, String unit) {
+    return read(folder, unit).map(GuardFiles::kindOf);
+  }
+
+  /** Whether a unit is guarded as a resource, and not as the job of a timer. */
+  static boolean isResource(Path folder, String unit) {
+    return read(folder, unit).filter(dropIn -> !GuardFiles.isOfJob(dropIn)).isPresent();
+  }
+
+  private static Optional<String> read(Path folder, String unit) {
     try {
-      Path file = folder.resolve(unit + ".d").resolve(FILE_NAME);
-      return Optional.of(GuardFiles.kindOf(Files.readString(file)));
+      return Optional.of(Files.readString(folder.resolve(unit + ".d").resolve(FILE_NAME)));
     } catch (IOException missing) {
       return Optional.empty();
     }

@@ -28,7 +28,7 @@ public final class UnitJournal {
   }
 
   /**
-   * Reads the lines without blocking.
+   * Reads the lines without blocking. Those of a timer include those of its job.
    *
    * @param until the time of the last line; null for the present
    * @param whenRead receives them on any thread; none if the journal cannot be read
@@ -39,18 +39,33 @@ public final class UnitJournal {
       whenRead.accept(List.of());
       return;
     }
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                "/usr/bin/journalctl",
-                "--unit=" + unit,
-                "--lines=" + MAX_LINES,
-                "--reverse",
-                "--output=short-iso",
-                "--utc",
-                "--no-hostname",
-                "--no-pager",
-                "--quiet"));
+    if (UnitName.isTimer(unit)) {
+      JobFinder.find(
+          runner,
+          unit,
+          jobs -> {
+            List<String> units = new ArrayList<>(List.of(unit));
+            jobs.ifPresent(units::addAll);
+            readAll(units, until, whenRead);
+          });
+    } else {
+      readAll(List.of(unit), until, whenRead);
+    }
+  }
+
+  private void readAll(
+      List<String> units, @Nullable Instant until, Consumer<List<String>> whenRead) {
+    List<String> command = new ArrayList<>(List.of("/usr/bin/journalctl"));
+    units.forEach(unit -> command.add("--unit=" + unit));
+    command.addAll(
+        List.of(
+            "--lines=" + MAX_LINES,
+            "--reverse",
+            "--output=short-iso",
+            "--utc",
+            "--no-hostname",
+            "--no-pager",
+            "--quiet"));
     if (until != null) {
       command.add("--until=@" + until.getEpochSecond());
     }

@@ -2,6 +2,7 @@ package dev.drover.executor.systemd;
 
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
+import dev.drover.executor.UnitName;
 import dev.drover.model.guard.StartGuard;
 import dev.drover.model.status.OcfExitCode;
 import java.time.Duration;
@@ -19,6 +20,9 @@ final class UnitMonitorOperation extends UnitOperation {
 
   private boolean wasRestarted;
 
+  /** How the job of a timer has failed. That makes it degraded, which causes no recovery. */
+  private Optional<String> jobFailure = Optional.empty();
+
   UnitMonitorOperation(
       SharedState sharedState, AgentCall call, String unit, Consumer<AgentResult> whenEnded) {
     super(sharedState, call, unit, whenEnded);
@@ -34,6 +38,7 @@ final class UnitMonitorOperation extends UnitOperation {
     if (status.isChanging()) {
       checkLater();
     } else if (status.isRunning()
+        && !UnitName.isTimer(unit)
         && shared.runs().isRecordedAsStarted(unit)
         && !checksContainers()) {
       handleRunningUnit(connection);
@@ -54,7 +59,7 @@ final class UnitMonitorOperation extends UnitOperation {
       if (!call.interval().isZero() && hasGuard(StartGuard.DEFAULT)) {
         wasRestarted = shared.restarts().observeRunning(unit, service);
       }
-      checkContainers(connection, service);
+      checkParts(connection, service);
     } else if (service.status().awaitsStart() && !service.isStartRefusedByGuard()) {
       noteProgress(
           service.status().describe()
@@ -62,6 +67,8 @@ final class UnitMonitorOperation extends UnitOperation {
       checkLater();
     } else if (mayBeStartedAgain()) {
       checkLater();
+    } else if (service.isTimer()) {
+      new JobCheck(this, connection, service).confirmEnd(() -> checkStop(connection, service));
     } else if (call.interval().isZero() && hasGuard(StartGuard.DEFAULT)) {
       probeMembers(connection, service);
     } else {
@@ -102,6 +109,19 @@ final class UnitMonitorOperation extends UnitOperation {
     }
     return elapsed().minus(stoppedAt).compareTo(OperatorRestarts.MAX_PAUSE) < 0
         && remainingTime().compareTo(REPORT_TIME) > 0;
+  }
+
+  /** Checks what a running unit has started. */
+  private void checkParts(SystemdConnection connection, ServiceState service) {
+    if (service.isTimer()) {
+      new JobCheck(this, connection, service)
+          .findFailure(failure -> {
+            jobFailure = failure;
+            handleRunningUnit(connection);
+          });
+    } else {
+      checkContainers(connection, service);
+    }
   }
 
   private boolean checksContainers() {
@@ -152,14 +172,12 @@ final class UnitMonitorOperation extends UnitOperation {
 
   /** For a probe, they are a running copy, like the {@linkplain #probeMembers members}. */
   private void checkStrays(SystemdConnection connection, ServiceState service) {
-    UnitStatus status = service.status();
     StrayContainers strays = new StrayContainers(this, connection, service);
     handleOnAgentThread(
         strays.find(),
         (found, cause) -> {
           if (cause == null && found.isEmpty()) {
-            finishWithExitCode(
-                OcfExitCode.NOT_RUNNING, status.isInactive() ? "" : service.describe());
+            finishWithExitCode(OcfExitCode.NOT_RUNNING, describeEnd(service));
           } else {
             finishWithExitCode(
                 call.interval().isZero() ? OcfExitCode.OK : OcfExitCode.GENERIC_ERROR,
@@ -168,18 +186,27 @@ final class UnitMonitorOperation extends UnitOperation {
         });
   }
 
+  /** Gives no reason if the unit may have ended by itself, because its work is done. */
+  private String describeEnd(ServiceState service) {
+    boolean shouldRemain = !call.interval().isZero() && service.isOn("RemainAfterElapse");
+    return service.status().isInactive() && !shouldRemain ? "" : service.describe();
+  }
+
   private boolean keepsPermit() {
     return !call.interval().isZero() && shared.permits().isStandingLent(unit);
   }
 
   /** A unit that Drover has not started gets its drop-in now, but not from a probe. */
   private void handleRunningUnit(SystemdConnection connection) {
-    if (hasGuard(StartGuard.DEFAULT)) {
+    if (hasGuard(StartGuard.DEFAULT) || UnitName.isTimer(unit)) {
       shared.permits().grantStanding(unit);
     }
+    int exitCode = jobFailure.isPresent() ? OcfExitCode.DEGRADED : OcfExitCode.OK;
     Runnable succeed =
         () ->
-            finish(AgentResult.completed(OcfExitCode.OK, "", elapsed()).withRestart(wasRestarted));
+            finish(
+                AgentResult.completed(exitCode, jobFailure.orElse(""), elapsed())
+                    .withRestart(wasRestarted));
     if (!call.interval().isZero() && shared.dropIns().write(unit)) {
       handleResponse(
           connection, connection.reloadUnitFiles(), done -> succeed.run(), cause -> succeed.run());

@@ -155,6 +155,10 @@ abstract class UnitOperation {
     return waiver.isGrantedBy(call.metaAttributes());
   }
 
+  final boolean allowsLeftovers() {
+    return isWaived(StopWaiver.LEFTOVER_PROCESSES);
+  }
+
   /**
    * Returns the failure of a service that has exited because it detected another signer. systemd
    * keeps the exit code until the next start, so it counts only until a stop is confirmed.

@@ -2,6 +2,7 @@ package dev.drover.executor.systemd;
 
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
+import dev.drover.executor.UnitName;
 import dev.drover.executor.systemd.SystemdConnection.UnitJobType;
 import dev.drover.executor.systemd.UnitLaunches.Launched;
 import dev.drover.model.guard.StartGuard;
@@ -33,7 +34,13 @@ final class UnitStartOperation extends UnitJobOperation {
 
   @Override
   void queueJob(SystemdConnection connection) {
-    if (isGuarded()) {
+    if (UnitName.isTimer(unit)) {
+      handleResponse(
+          connection,
+          new TimerPreparation(this, connection).run(),
+          done -> queueStart(connection),
+          cause -> finish(AgentResult.error(describeUnpreparedTimer(cause), elapsed())));
+    } else if (isGuarded()) {
       handleResponse(
           connection,
           connection.requestStatus(unit).thenCompose(connection::requestServiceState),
@@ -66,6 +73,11 @@ final class UnitStartOperation extends UnitJobOperation {
             }
           });
     }
+  }
+
+  private String describeUnpreparedTimer(Throwable cause) {
+    return "`%s` was not started, because systemd did not forget its last run here, and might repeat one of another node: %s; hint: try `systemctl clean --what=state %s`"
+        .formatted(unit, SystemdConnection.errorMessage(cause), unit);
   }
 
   private String describeUnprepared(Throwable cause) {

@@ -41,8 +41,7 @@ final class UnitStopCheck {
   }
 
   private CompletableFuture<Optional<String>> findOwnDoubt(SystemdConnection connection) {
-    Optional<String> process =
-        service.findProcess(operation.isWaived(StopWaiver.LEFTOVER_PROCESSES));
+    Optional<String> process = service.findProcess(operation.allowsLeftovers());
     if (process.isPresent() || run.isStopped()) {
       return CompletableFuture.completedFuture(process);
     }

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * interrupted start. If something may be left, this operation makes the unit active without its
  * start commands, and stops it again.
  *
- * <p>A container outlives its client, so the engine is asked, and stops it if necessary.
+ * <p>A container outlives its client, so the engine is asked, and stops it if necessary. A job
+ * outlives its timer, and has its own {@link JobEnding}.
  */
 final class UnitStopOperation extends UnitJobOperation {
   /** Whether the unit was active before the latest stop job, so that its stop commands ran. */
@@ -63,9 +64,12 @@ final class UnitStopOperation extends UnitJobOperation {
   /** What this operation waits for after the unit has stopped. */
   private @Nullable String obstacle;
 
+  private final JobEnding jobEnding;
+
   UnitStopOperation(
       SharedState sharedState, AgentCall call, String unit, Consumer<AgentResult> whenEnded) {
     super(sharedState, call, UnitJobType.STOP, unit, whenEnded);
+    jobEnding = new JobEnding(this);
   }
 
   @Override
@@ -84,6 +88,9 @@ final class UnitStopOperation extends UnitJobOperation {
 
   private void queueJob(SystemdConnection connection, ServiceState service) {
     UnitStatus status = service.status();
+    if (service.isTimer() && status.isRunning()) {
+      TimerJob.of(this).adopt(service);
+    }
     recordStateBeforeJob(service);
     hasFoundSignerConflict |= findSignerConflict(service).isPresent();
     if (!wasInactive && service.forgetsFailure() && shared.dropIns().writeServiceSettings(unit)) {
@@ -171,6 +178,9 @@ final class UnitStopOperation extends UnitJobOperation {
   void handleFinalState(SystemdConnection connection, UnitStatus status) {
     if (jobType() == UnitJobType.EMPTY_START) {
       continueWith(UnitJobType.STOP);
+    } else if (status.isRunning() && jobEnding.hasBegun()) {
+      // Someone has started a timer without a guard again, which is no reason for fencing.
+      continueWith(UnitJobType.STOP);
     } else if (status.isRunning()) {
       fail(status.describe() + " after its stop");
     } else {
@@ -185,6 +195,10 @@ final class UnitStopOperation extends UnitJobOperation {
   }
 
   private void checkService(SystemdConnection connection, ServiceState service) {
+    if (service.isTimer()) {
+      jobEnding.advance(connection, service);
+      return;
+    }
     if (!service.isService()) {
       stopMembers(service);
       return;
@@ -301,7 +315,7 @@ final class UnitStopOperation extends UnitJobOperation {
    */
   private void checkProcesses(
       SystemdConnection connection, ServiceState service, boolean isConfirmed) {
-    Optional<String> process = service.findProcess(isWaived(StopWaiver.LEFTOVER_PROCESSES));
+    Optional<String> process = service.findProcess(allowsLeftovers());
     if (process.isPresent()) {
       // With `KillMode=none` or `process`, systemd does not wait for it.
       waitFor(process.get());

@@ -19,21 +19,21 @@ record UnitTimeouts(ServiceState unit, Duration unlimited) {
     }
     return switch (task.known()) {
       case START -> Optional.of(start());
-      case STOP -> Optional.of(stop());
+      case STOP -> Optional.of(ofStop());
       case RELOAD -> Optional.of(limit("TimeoutStartUSec", Math.max(1, count("ExecReload"))));
       // A monitor waits while someone restarts the unit.
-      case MONITOR -> Optional.of(stop().plus(OperatorRestarts.MAX_PAUSE).plus(start()));
+      case MONITOR -> Optional.of(ofStop().plus(OperatorRestarts.MAX_PAUSE).plus(start()));
       default -> Optional.empty();
     };
+  }
+
+  Duration ofStop() {
+    return limit("TimeoutStopUSec", 1 + count("ExecStop", "ExecStopPre", "ExecStopPost"));
   }
 
   private Duration start() {
     long commands = count("ExecCondition", "ExecStartPre", "ExecStart", "ExecStartPost");
     return limit("TimeoutStartUSec", Math.max(1, commands));
-  }
-
-  private Duration stop() {
-    return limit("TimeoutStopUSec", 1 + count("ExecStop", "ExecStopPre", "ExecStopPost"));
   }
 
   private long count(String... commands) {

@@ -31,6 +31,9 @@ public enum RemedyKind {
   // Failed resources. Each cleanup names the repair that must come first.
   REPAIR_AND_CLEAN_UP(
       "fix the cause, and then clean up the failures of %1$s", "drover resource cleanup %1$s"),
+  REPAIR_JOB(
+      "fix the cause, run the job again or use `systemctl reset-failed` on %2$s, and then clean up %1$s",
+      "drover resource cleanup %1$s"),
   REPAIR_AND_CLEAN_UP_NODE(
       "fix the cause, and then clean up that service", "drover resource cleanup RESOURCE"),
   REPAIR_BLOCKED(

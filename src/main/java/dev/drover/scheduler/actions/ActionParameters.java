@@ -14,7 +14,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Adds the timeout and start delay of its operation to the parameters of a step. */
+/**
+ * Adds the timeout and start delay of its operation, and a timer's variables, to the parameters of
+ * a step.
+ */
 final class ActionParameters {
   private record Combination(Map<String, String> parameters, long timeoutMs, long delayMs) {
     Map<String, String> toMap() {
@@ -29,6 +32,7 @@ final class ActionParameters {
 
   private final DecisionInput decisionInput;
   private final Map<Operation, Long> startDelays;
+  private final TimerParameters timers;
 
   /** Most steps have the same parameters, and share one map. */
   private final Map<Combination, Map<String, String>> shared = new HashMap<>();
@@ -37,6 +41,7 @@ final class ActionParameters {
     this.decisionInput = decisionInput;
     startDelays =
         session.index(StartDelay.class, StartDelay::operation, StartDelay::millis, Math::max);
+    timers = new TimerParameters(session);
   }
 
   /** Returns the parameters of the action for a step. */
@@ -46,13 +51,16 @@ final class ActionParameters {
         resource != null && step.kind() == ExecutorKind.RESOURCE && step.isExecuted()
             ? decisionInput.resources().primitiveOf(resource)
             : null;
-    if (primitive == null) {
+    if (resource == null || primitive == null) {
       return parameters;
     }
+    String node = step.node();
+    Map<String, String> all =
+        node == null ? parameters : merge(parameters, timers.of(step.task(), resource.id(), node));
     Operation operation =
         decisionInput.operations().findOrCreate(primitive, step.task(), step.intervalMs());
     return shared.computeIfAbsent(
-        new Combination(parameters, operation.timeoutMs(), startDelays.getOrDefault(operation, 0L)),
+        new Combination(all, operation.timeoutMs(), startDelays.getOrDefault(operation, 0L)),
         Combination::toMap);
   }
 

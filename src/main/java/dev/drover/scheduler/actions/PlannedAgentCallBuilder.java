@@ -1,5 +1,6 @@
 package dev.drover.scheduler.actions;
 
+import dev.drover.model.AgentId;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.ImpliedResourceOptions;
 import dev.drover.model.config.OperationOptions;
@@ -11,6 +12,7 @@ import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.plan.TimerVariables;
 import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.signer.DataDirectory;
 import dev.drover.model.status.FormerSettings;
@@ -34,6 +36,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the agent call for each resource action of a transition. */
@@ -130,6 +133,9 @@ public final class PlannedAgentCallBuilder {
     }
     Map<String, String> values = new LinkedHashMap<>();
     Map<String, String> meta = metaParameters(resource, node, action);
+    if (primitive.agent().isTimer()) {
+      meta.put(TimerVariables.UNIT_RESOURCES, listUnits());
+    }
     // These variables count for the digest, but agents reject parameters that they do not know.
     input
         .operationParameters()
@@ -149,6 +155,16 @@ public final class PlannedAgentCallBuilder {
         ParameterDigests.digest(input, action.intervalMs()),
         operationOnly,
         operation.hasStatedTimeout() ? null : true);
+  }
+
+  private String listUnits() {
+    return decisionInput
+        .allDefinitions()
+        .flatMap(resource -> Stream.ofNullable(resource.agent()))
+        .filter(AgentId::mayBeUnit)
+        .map(AgentId::type)
+        .distinct()
+        .collect(Collectors.joining(" "));
   }
 
   /** Returns the time that a task had before the resource got another agent; 0 if it has not. */

@@ -8,6 +8,7 @@ import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.GroupMember;
 import dev.drover.model.fact.Resource;
+import dev.drover.model.fact.TimerUnit;
 import dev.drover.model.status.FormerSettings;
 import dev.drover.model.status.InstanceName;
 import dev.drover.scheduler.resources.ScheduledResource;
@@ -124,6 +125,10 @@ public final class ResourceTable {
       primitivesByResource.put(created, primitive);
     }
     newFacts.add(createFact(created, instance));
+    AgentId agent = resource.agent();
+    if (agent != null && agent.isTimer()) {
+      newFacts.add(new TimerUnit(id));
+    }
     return created;
   }
 

@@ -6,6 +6,7 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Notification;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.plan.TimerVariables;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
@@ -13,6 +14,8 @@ import dev.drover.protocol.OperationAssignment;
 import dev.drover.state.OperationHistoryWriter;
 import dev.drover.state.OperationHistoryWriter.HistoryEntry;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -66,12 +69,26 @@ public final class SimulatedAgents {
     }
     Optional<Duration> stated =
         faults.durations().useForOperation(entry.resource(), operationName(action), node);
-    if (stated.isPresent() && stated.get().compareTo(timeoutOf(call, entry)) >= 0) {
+    if (call.agent().isTimer() && entry.task() == Task.STOP) {
+      stated = stated.map(restOfJob -> waitForJob(call, restOfJob, timeoutOf(call, entry)));
+    } else if (stated.isPresent() && stated.get().compareTo(timeoutOf(call, entry)) >= 0) {
       return timeOut(delay.plus(timeoutOf(call, entry)));
     }
     return new SimulatedOperation(
         delay.plus(stated.orElse(DEFAULT_DURATION)),
         () -> fault.orElseGet(() -> applyOperation(started, entry, node)));
+  }
+
+  /**
+   * The stated time of a timer's stop is what its job still needs. A node interrupts the job in
+   * time, at the earliest after half of the timeout.
+   */
+  private static Duration waitForJob(PlannedAgentCall stop, Duration restOfJob, Duration timeout) {
+    if (stop.meta().containsKey(TimerVariables.INTERRUPTS_JOB)) {
+      return DEFAULT_DURATION;
+    }
+    Duration limit = stop.mayTakeLonger() ? TimerVariables.DEFAULT_WAIT : timeout.dividedBy(2);
+    return Collections.min(List.of(restOfJob, limit));
   }
 
   private static Duration timeoutOf(PlannedAgentCall call, HistoryEntry entry) {

@@ -16,6 +16,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,7 +47,8 @@ class ResourceUnguardCommandTest {
                 "peer.service",
                 new Guard("validator", StartGuard.STATED),
                 "data.mount",
-                new Guard("data", StartGuard.DEFAULT)));
+                new Guard("data", StartGuard.DEFAULT)),
+            Set.of());
 
     assertThat(unguard("peer")).startsWith("peer.service can be started on this machine again");
     assertThat(guards().list()).containsExactly("data.mount");
@@ -55,7 +57,8 @@ class ResourceUnguardCommandTest {
   @Test
   void namesTheGuardedUnits() throws IOException {
     assertThat(unguard("validator")).contains("no unit is guarded");
-    guards().replaceAll(Map.of("peer.service", new Guard("validator", StartGuard.STATED)));
+    guards()
+        .replaceAll(Map.of("peer.service", new Guard("validator", StartGuard.STATED)), Set.of());
 
     assertThatThrownBy(() -> unguard("validator"))
         .isInstanceOf(UsageException.class)

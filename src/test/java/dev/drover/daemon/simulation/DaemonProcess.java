@@ -222,7 +222,7 @@ public final class DaemonProcess implements DaemonEnvironment {
 
   @Override
   public StartGuards startGuards() {
-    return machine.units::guard;
+    return (resources, unguarded, whenEnded) -> machine.units.guard(resources, whenEnded);
   }
 
   @Override

@@ -218,6 +218,21 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
   }
 
   @Override
+  public void killUnit(String unit, String whom, Integer signal) {
+    recordRequest("kill " + unit + " " + signal);
+  }
+
+  @Override
+  public void resetFailedUnit(String unit) {
+    recordRequest("reset-failed " + unit);
+  }
+
+  @Override
+  public void cleanUnit(String unit, List<String> kinds) {
+    recordRequest("clean " + unit);
+  }
+
+  @Override
   public void reload() {
     recordRequest("Reload");
   }

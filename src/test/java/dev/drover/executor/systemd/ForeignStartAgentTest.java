@@ -53,7 +53,7 @@ class ForeignStartAgentTest {
 
   private CompletableFuture<Boolean> watch(String unit) {
     CompletableFuture<Boolean> started = new CompletableFuture<>();
-    agent.watch(unit, () -> started.complete(true));
+    agent.watch(unit, Map.of(), () -> started.complete(true));
     return started;
   }
 
@@ -90,7 +90,7 @@ class ForeignStartAgentTest {
   @Test
   void cancelledWatchNoticesNothing() {
     CompletableFuture<Boolean> started = new CompletableFuture<>();
-    agent.watch("a.service", () -> started.complete(true)).cancel();
+    agent.watch("a.service", Map.of(), () -> started.complete(true)).cancel();
     run(Task.START);
     systemd.addUnit("c.service", "active running");
 

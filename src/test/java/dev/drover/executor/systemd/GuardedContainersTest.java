@@ -123,7 +123,7 @@ class GuardedContainersTest {
     install(name, UP + " node");
     assertThat(probe()).isEqualTo(NOT_RUNNING);
     CompletableFuture<Boolean> noticed = new CompletableFuture<>();
-    agent.watch(name + ".service", () -> noticed.complete(true));
+    agent.watch(name + ".service", Map.of(), () -> noticed.complete(true));
 
     shell("cd /run/NAME; docker-compose up -d node side");
     guard(name + ".service");

@@ -142,7 +142,7 @@ class UnitDefaultsTest {
   void startBehindAnUmbrellaIsNoticed() throws Exception {
     installUmbrella("/bin/true");
     CompletableFuture<Boolean> noticed = new CompletableFuture<>();
-    agent.watch(unit, () -> noticed.complete(true));
+    agent.watch(unit, Map.of(), () -> noticed.complete(true));
 
     assertThat(systemctl("start")).isFalse();
 

@@ -8,6 +8,7 @@ import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.guard.GuardedService;
 import dev.drover.model.guard.GuardedUnits;
+import dev.drover.model.guard.UnguardedUnits;
 import dev.drover.model.guard.UnmanagedUnits;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
@@ -51,6 +52,7 @@ public final class StartGuardDistributor {
   private final Map<String, Request> latestRequests = new HashMap<>();
   private Configuration configuration = Configuration.EMPTY;
   private Map<String, GuardedService> units = Map.of();
+  private Map<String, String> unguarded = Map.of();
 
   public StartGuardDistributor(CommandDependencies dependencies) {
     this.dependencies = dependencies;
@@ -73,6 +75,7 @@ public final class StartGuardDistributor {
       configuration = state.configuration();
       units = new TreeMap<>(GuardedUnits.of(configuration));
       units.putAll(SingleNodeServices.projectsIn(configuration));
+      updateUnguarded();
     }
     UnmanagedResources unmanaged =
         leader.clusterController().executionPolicy().map(ExecutionPolicy::unmanaged).orElse(null);
@@ -94,6 +97,14 @@ public final class StartGuardDistributor {
           send(leader, node, wanted);
         }
       }
+    }
+  }
+
+  private void updateUnguarded() {
+    Map<String, String> previous = unguarded;
+    unguarded = UnguardedUnits.format(configuration);
+    if (!unguarded.equals(previous)) {
+      latestRequests.clear();
     }
   }
 
@@ -140,7 +151,7 @@ public final class StartGuardDistributor {
     latestRequests.put(name, request);
     // A later leader must know of the guards, so that it can have them removed.
     setFlag(leader, name, NodeFlag.HAS_START_GUARDS, true);
-    Map<String, String> agents = new TreeMap<>();
+    Map<String, String> agents = new TreeMap<>(unguarded);
     wanted.forEach((resource, service) -> agents.put(resource, service.format()));
     dependencies
         .messaging()

@@ -1,0 +1,46 @@
+package dev.drover.executor.systemd;
+
+import java.util.Optional;
+
+/** What the state of a unit means for a {@link TimerJob}. */
+record JobState(ServiceState unit) {
+  String name() {
+    return unit.status().name;
+  }
+
+  boolean hasName(String name) {
+    return name.equals(name()) || unit.texts("Names").anyMatch(name::equals);
+  }
+
+  /**
+   * Whether it does work that will end. A oneshot unit is {@code activating} for its whole run, and
+   * has nothing left to do when it remains active afterwards.
+   */
+  boolean isWorking(boolean allowsLeftovers) {
+    UnitStatus status = unit.status();
+    boolean hasMainProcess =
+        unit.isService() && status.isRunning() && !status.subState.equals("exited");
+    return hasMainProcess
+        || status.isChanging()
+        || (status.awaitsStart() && !unit.isStartRefusedByGuard())
+        || (!status.isRunning() && unit.findProcess(allowsLeftovers).isPresent());
+  }
+
+  /** Whether it works, or has remained active. */
+  boolean isPresent(boolean allowsLeftovers) {
+    return unit.status().isRunning() || isWorking(allowsLeftovers);
+  }
+
+  /**
+   * Whether an empty control group proves its end. A oneshot unit that does not remain active is no
+   * launcher here, so its stop commands are neither evidence nor repeated.
+   */
+  boolean endsWithItsProcesses() {
+    return unit.isService() && !unit.remainsAfterExit() && UnitContainers.clientsOf(unit).isEmpty();
+  }
+
+  /** Describes how its latest run has failed; empty if it has not. */
+  Optional<String> findFailure() {
+    return unit.status().isFailed() ? Optional.of(unit.describe()) : Optional.empty();
+  }
+}

@@ -1,0 +1,77 @@
+"Without quorum, a timer's stop does not wait for its job":
+  fires:
+    given: [{Quorum: {held: false}}, {TimerUnit: nightly}, {Active: [nightly, n1, STARTED]}]
+    concludes: [{InterruptsJob: [nightly, n1]}]
+  silent:
+    - changed: {Quorum: {held: true}}
+    - changed: {TimerUnit: {resource: other}}
+
+"The stop of a timer's foreign copy does not wait for its job":
+  fires:
+    given: [{TimerUnit: nightly}, {ForeignCopy: [nightly, n2]}]
+    concludes: [{InterruptsJob: [nightly, n2]}]
+  silent:
+    - changed: {ForeignCopy: {resource: web}}
+
+"The stop of a multiply active timer does not wait for its job":
+  fires:
+    given: [{TimerUnit: nightly}, {MultiplyActive: nightly}, {Active: [nightly, n1, STARTED]}]
+    concludes: [{InterruptsJob: [nightly, n1]}]
+  silent:
+    - changed: {MultiplyActive: {resource: web}}
+
+"A timer's job does not delay the recovery of its group":
+  fires:
+    given:
+      - TimerUnit: nightly
+      - Active: [nightly, n1, STARTED]
+      - GroupMember: {group: site, member: web}
+      - GroupMember: [site, nightly, web, 1]
+      - Failed: [web, n1, true]
+    concludes: [{InterruptsJob: [nightly, n1]}]
+  silent:
+    - changed: {Failed: {resource: nightly}}
+    - changed: {Failed: {resource: db}}
+    - changed: {Failed: {node: n2}}
+    - changed: {Failed: {mustStop: false}}
+
+"A timer's job does not delay the recovery of a service that it is ordered after":
+  fires:
+    given:
+      - TimerUnit: nightly
+      - Resource: nightly
+      - Active: [nightly, n1, STARTED]
+      - OrderPair: {first: db, firstAction: start, next: nightly, nextAction: start, kind: MANDATORY, symmetry: FORWARD}
+      - Resource: db
+      - Active: [db, n2, STARTED]
+      - Failed: [db, n2, true]
+    concludes: [{InterruptsJob: [nightly, n1]}]
+  silent:
+    - changed: {Failed: {mustStop: false}}
+    - changed: {OrderPair: {next: web}}
+    - changed: {OrderPair: {symmetry: ASYMMETRICAL}}
+    - changed: {OrderPair: {kind: OPTIONAL}}
+
+"A timer makes up for a missed run on the node where it last ran":
+  fires:
+    given:
+      - TimerUnit: nightly
+      - LastLocation: {resource: nightly, node: n1}
+      - LastStart: [nightly, n1, 100]
+    concludes: [{CatchesUp: [nightly, n1]}]
+  silent:
+    - changed: {LastLocation: {node: n2}}
+    - with: {LastFencing: [n2, 150]}
+    - with: {LastStart: [nightly, n2, 150]}
+    - with: {Unclean: n2}
+
+"A timer that runs on several nodes makes up for the missed runs of each":
+  fires:
+    given:
+      - TimerUnit: "trim:0"
+      - Resource: {id: "trim:0", outermost: trims}
+      - CloneOptions: {resource: trims, max: 2}
+      - Node: n1
+    concludes: [{CatchesUp: ["trim:0", n1]}]
+  silent:
+    - changed: {CloneOptions: {max: 1}}
