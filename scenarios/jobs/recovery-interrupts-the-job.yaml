@@ -19,10 +19,12 @@ steps:
   - when:
       - takes: {resource: nightly, operation: stop, time: 3min}
       - dies: web
+      - time-passes: 15s
     then:
       - {happens: start web, within: 30s}
   - when:
       - dies: db
+      - time-passes: 15s
     then:
       - {happens: start db, within: 30s}
   - when:
