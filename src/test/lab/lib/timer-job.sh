@@ -5,7 +5,9 @@ JOB_FILES=$LAB_RUN/shared/job
 
 # The job writes lines `NODE SLOT begin|work|end`, and works until its slot is released.
 install_job() {
-  install_unit "$1" nightly.timer '[Timer]' OnCalendar=2199-01-01 AccuracySec=1ms Persistent=true Unit=report.service
+  # The first time keeps the timer waiting. After its last time, it would ignore a new one.
+  install_unit "$1" nightly.timer '[Timer]' OnCalendar=2199-01-01 'OnCalendar=2198-01-01 00:00:00 UTC' AccuracySec=1ms \
+    Persistent=true Unit=report.service
   install_unit "$1" report.service '[Service]' Type=oneshot "ExecStart=/bin/sh /run/lab/shared/job/run $1"
   install_unit "$1" systemd-journald.service '[Service]' Type=notify ExecStart=/lib/systemd/systemd-journald StandardOutput=null
 }
@@ -70,7 +72,7 @@ schedule_slot() {
   echo $((++slot)) >"$JOB_FILES/slot"
   time=$(date --utc --date='2 seconds' '+%F %T UTC')
   for node in $(node_names); do
-    in_node "$node" sed -i "s/^OnCalendar=.*/OnCalendar=$time/" /etc/systemd/system/nightly.timer &&
+    in_node "$node" sed -i "s/^OnCalendar=.* UTC/OnCalendar=$time/" /etc/systemd/system/nightly.timer &&
       in_node "$node" systemctl daemon-reload || return
   done
 }

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -108,7 +107,7 @@ class TimerJobTest {
   void jobThatRemainsActiveIsStoppedWithoutAWait() throws Exception {
     install(AT_ONCE, "Type=oneshot\nRemainAfterExit=yes\nExecStart=/bin/true");
     run(Task.START);
-    await(() -> stateOf(job).equals("active"));
+    awaitJob("active");
 
     assertThat(run(Task.STOP)).isEqualTo(OK);
 
@@ -195,7 +194,7 @@ class TimerJobTest {
     assertThat(fileOfJob("done")).doesNotExist();
 
     run(Task.START);
-    await(() -> Files.deleteIfExists(fileOfJob("done")));
+    awaitInside("rm /run/" + job + ".done");
 
     assertThat(run(Task.STOP)).isEqualTo(OK);
     systemctl("start", job);
@@ -206,7 +205,7 @@ class TimerJobTest {
   void failedJobOnlyDegradesItsTimer() throws Exception {
     install(AT_ONCE, "Type=oneshot\nExecStart=/bin/sh -c 'exit 3'\nExecStopPost=/bin/false");
     run(Task.START);
-    await(() -> stateOf(job).equals("failed"));
+    awaitJob("failed");
 
     assertThat(monitor())
         .isEqualTo(
@@ -229,9 +228,9 @@ class TimerJobTest {
     assertThat(run(Task.START)).isEqualTo(OK);
 
     if (catchesUp) {
-      await(() -> stateOf(job).equals("activating"));
+      awaitJob("activating");
     } else {
-      Thread.sleep(1000);
+      assertThat(systemctl("show", "--value", "-p", "LastTriggerUSec", timer)).isIn("", "n/a");
       assertThat(stateOf(job)).isEqualTo("inactive");
     }
   }
@@ -246,12 +245,12 @@ class TimerJobTest {
   private void startWithRunningJob(String settingsOfJob) throws Exception {
     install(AT_ONCE, settingsOfJob);
     assertThat(run(Task.START)).isEqualTo(OK);
-    await(() -> stateOf(job).startsWith("activ"));
+    awaitJob("activ.*");
   }
 
   private void startJobByHand() throws Exception {
     systemctl("start", "--no-block", job);
-    await(() -> stateOf(job).equals("activating"));
+    awaitJob("activating");
   }
 
   private void letJobFinish() throws Exception {
@@ -284,11 +283,13 @@ class TimerJobTest {
     return result;
   }
 
-  private static void await(Callable<Boolean> condition) throws Exception {
-    for (int attempt = 0; !condition.call(); attempt++) {
-      assertThat(attempt).as("attempts").isLessThan(200);
-      Thread.sleep(100);
-    }
+  private void awaitJob(String statePattern) throws Exception {
+    awaitInside("systemctl is-active %s | grep -qx '%s'".formatted(job, statePattern));
+  }
+
+  private static void awaitInside(String condition) throws Exception {
+    String loop = "until %s; do sleep 0.1; done; echo reached".formatted(condition);
+    assertThat(inside("timeout", "20", "sh", "-c", loop)).as(condition).endsWith("reached");
   }
 
   private static String stateOf(String unit) throws Exception {
