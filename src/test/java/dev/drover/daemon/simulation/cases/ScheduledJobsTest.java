@@ -52,7 +52,7 @@ class ScheduledJobsTest {
       SimulatedServices host =
           findTimer(cluster, "operations: {monitor: {interval: 10s, enabled: false}}");
 
-      host.failingOnce.add("monitor:job");
+      host.failingOnce.add("monitor job");
       cluster.apply(withTimer(cluster, "options: {}"));
       cluster.runFor(Duration.ofSeconds(15));
 
