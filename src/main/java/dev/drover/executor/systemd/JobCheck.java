@@ -1,5 +1,6 @@
 package dev.drover.executor.systemd;
 
+import dev.drover.executor.systemd.JobClientEnd.Intervention;
 import dev.drover.model.status.OcfExitCode;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -31,10 +32,32 @@ final class JobCheck {
 
   private void confirmEnd(JobState job, Runnable whenEnded) {
     if (job.isPresent(monitor.allowsLeftovers())) {
-      monitor.finishWithExitCode(
-          isProbe() ? OcfExitCode.OK : OcfExitCode.GENERIC_ERROR,
+      reportCopy(
           "`%s` is stopped, but its job `%s` still runs".formatted(monitor.unit, job.name()));
-    } else if (job.endsWithItsProcesses()) {
+    } else if (JobContainers.existIn(job)) {
+      monitor.handleOnAgentThread(
+          new JobContainers(monitor, connection, job, Intervention.NONE).find(),
+          (remains, cause) ->
+              remains.ifPresentOrElse(this::reportRemains, () -> checkAsResource(job, whenEnded)));
+    } else {
+      checkAsResource(job, whenEnded);
+    }
+  }
+
+  private void reportRemains(JobContainers.Remains remains) {
+    if (remains.active().isEmpty()) {
+      monitor.finishWithExitCode(OcfExitCode.GENERIC_ERROR, remains.reason());
+    } else {
+      reportCopy(remains.reason());
+    }
+  }
+
+  private void reportCopy(String reason) {
+    monitor.finishWithExitCode(isProbe() ? OcfExitCode.OK : OcfExitCode.GENERIC_ERROR, reason);
+  }
+
+  private void checkAsResource(JobState job, Runnable whenEnded) {
+    if (!job.endsAsResource()) {
       whenEnded.run();
     } else {
       monitor.handleOnAgentThread(

@@ -1,6 +1,7 @@
 package dev.drover.executor.systemd;
 
 import dev.drover.executor.AgentResult;
+import dev.drover.executor.systemd.JobClientEnd.Intervention;
 import dev.drover.executor.systemd.SystemdConnection.UnitJobType;
 import dev.drover.model.plan.TimerVariables;
 import dev.drover.model.status.OcfExitCode;
@@ -9,7 +10,8 @@ import java.util.Optional;
 
 /**
  * Completes the stop of a timer that is itself inactive: waits for its {@link TimerJob}, then stops
- * it, and at last kills it, at the times of a {@link JobSchedule}.
+ * it, and at last kills it, at the times of a {@link JobSchedule}. Then it has the engine stop
+ * what is left of its {@link JobContainers}.
  *
  * <p>The timer has lost its permit by now, so the guard refuses each further run.
  */
@@ -21,6 +23,10 @@ final class JobEnding {
   private final boolean allowsLeftovers;
   private boolean hasWaited;
   private boolean hasSignalledLeftovers;
+  private Intervention intervention = Intervention.NONE;
+
+  /** What this stop waits for after the job's processes have ended; empty if nothing. */
+  private Optional<String> obstacle = Optional.empty();
 
   /** Says that the job was stopped before its end; empty if it was not. */
   private Optional<String> interruption = Optional.empty();
@@ -32,7 +38,7 @@ final class JobEnding {
 
   /** Whether the job has outlasted the timer. */
   boolean hasBegun() {
-    return hasWaited || interruption.isPresent();
+    return hasWaited || interruption.isPresent() || obstacle.isPresent();
   }
 
   /** Takes the next step. Unless that ends the operation, the operation calls this again. */
@@ -46,25 +52,79 @@ final class JobEnding {
   private void advance(SystemdConnection connection, JobState job) {
     JobSchedule schedule = scheduleFor(job);
     boolean isWorking = job.isWorking(allowsLeftovers);
-    operation.noteProgress("its job " + job.unit().status().describe());
+    operation.noteProgress("its job " + obstacle.orElseGet(job.unit().status()::describe));
     if (isWorking && !hasPassed(schedule.stopAt())) {
       hasWaited = true;
       operation.checkLater();
       return;
     }
-    if (isWorking && interruption.isEmpty()) {
+    if (isWorking) {
+      noteInterruption(job);
+    }
+    if (isWorking || job.unit().status().awaitsStart()) {
+      interrupt(connection, job, schedule);
+    } else if (JobContainers.existIn(job)) {
+      endContainers(connection, job, () -> complete(connection, job, schedule));
+    } else {
+      complete(connection, job, schedule);
+    }
+  }
+
+  private void interrupt(SystemdConnection connection, JobState job, JobSchedule schedule) {
+    JobContainers.recordRun(operation, job);
+    if (intervention == Intervention.NONE) {
+      intervention = Intervention.STOPPED;
+    }
+    if (!job.endsAsResource()) {
+      endProcesses(connection, job, schedule);
+      operation.checkLater();
+    } else if (JobContainers.existIn(job)) {
+      stopWithEvidence(connection, job, schedule, operation::checkLater);
+    } else {
+      stopWithEvidence(connection, job, schedule, () -> succeed(describeEnd(job)));
+    }
+  }
+
+  private void complete(SystemdConnection connection, JobState job, JobSchedule schedule) {
+    if (job.endsAsResource()) {
+      stopWithEvidence(connection, job, schedule, () -> succeed(describeEnd(job)));
+    } else {
+      succeed(describeEnd(job));
+    }
+  }
+
+  /** Asks again until the timeout, because a restart of the engine may have ended the client. */
+  private void endContainers(SystemdConnection connection, JobState job, Runnable whenGone) {
+    JobContainers containers = new JobContainers(operation, connection, job, intervention);
+    if (obstacle.isEmpty()) {
+      waitFor(job.unit().status().describe() + ", and its container engine has not answered");
+    }
+    operation.handleOnAgentThread(
+        containers.find(),
+        (found, cause) ->
+            found.ifPresentOrElse(remains -> stopRemains(containers, job, remains), whenGone));
+  }
+
+  private void stopRemains(JobContainers containers, JobState job, JobContainers.Remains remains) {
+    waitFor(remains.reason());
+    if (!remains.active().isEmpty()) {
+      noteInterruption(job);
+    }
+    operation.handleOnAgentThread(
+        containers.stop(remains), (done, cause) -> operation.checkLater());
+  }
+
+  private void waitFor(String reason) {
+    obstacle = Optional.of(reason);
+    operation.noteProgress("its job " + reason);
+  }
+
+  private void noteInterruption(JobState job) {
+    if (interruption.isEmpty()) {
       interruption =
           Optional.of(
               "`%s` was interrupted after a wait of %d s"
                   .formatted(job.name(), operation.elapsed().toSeconds()));
-    }
-    if (!job.endsWithItsProcesses()) {
-      stopWithEvidence(connection, job, schedule);
-    } else if (isWorking || job.unit().status().awaitsStart()) {
-      endProcesses(connection, job, schedule);
-      operation.checkLater();
-    } else {
-      succeed(describeEnd(job));
     }
   }
 
@@ -72,7 +132,8 @@ final class JobEnding {
     Duration timeout = operation.call.timeout();
     Duration stopTime = new UnitTimeouts(job.unit(), timeout).ofStop();
     boolean mayWait = !operation.call.isSet(TimerVariables.INTERRUPTS_JOB);
-    return JobSchedule.of(timeout, stopTime, mayWait);
+    JobSchedule schedule = JobSchedule.of(timeout, stopTime, mayWait);
+    return job.hasClients() ? schedule.leavingTimeForEngine() : schedule;
   }
 
   /** The requests need no answer, because the next state shows their effect. */
@@ -92,16 +153,18 @@ final class JobEnding {
   }
 
   /** A launcher or the client of a container is stopped as it would be as a resource. */
-  private void stopWithEvidence(SystemdConnection connection, JobState job, JobSchedule schedule) {
+  private void stopWithEvidence(
+      SystemdConnection connection, JobState job, JobSchedule schedule, Runnable whenStopped) {
     Duration untilKill = schedule.killAt().minus(operation.elapsed());
     operation.schedule(untilKill.toMillis(), () -> kill(connection, job));
     operation.handleOnAgentThread(
         UmbrellaMembers.ofJob(operation, job).stopAtOnce(),
-        (failure, cause) -> failure.ifPresentOrElse(this::fail, () -> succeed(describeEnd(job))));
+        (failure, cause) -> failure.ifPresentOrElse(this::fail, whenStopped));
   }
 
-  private static void kill(SystemdConnection connection, JobState job) {
+  private void kill(SystemdConnection connection, JobState job) {
     if (job.unit().isOn("SendSIGKILL")) {
+      intervention = Intervention.KILLED;
       connection.signalProcesses(job.name(), SIGKILL);
     }
   }

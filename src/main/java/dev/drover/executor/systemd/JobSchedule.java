@@ -25,4 +25,9 @@ record JobSchedule(Duration stopAt, Duration killAt) {
     return new JobSchedule(
         mayWait ? timeout.minus(forStop) : Duration.ZERO, timeout.minus(forKill));
   }
+
+  /** Kills the clients of containers earlier, because their engine must then still stop these. */
+  JobSchedule leavingTimeForEngine() {
+    return new JobSchedule(stopAt, stopAt.plus(killAt).dividedBy(2));
+  }
 }

@@ -32,11 +32,19 @@ record JobState(ServiceState unit) {
   }
 
   /**
-   * Whether an empty control group proves its end. A oneshot unit that does not remain active is no
-   * launcher here, so its stop commands are neither evidence nor repeated.
+   * Whether its end needs the same evidence as that of a resource. A oneshot unit that does not
+   * remain active is no launcher here, so its stop commands are neither evidence nor repeated. It
+   * ends with its processes and its {@link JobContainers}.
    */
-  boolean endsWithItsProcesses() {
-    return unit.isService() && !unit.remainsAfterExit() && UnitContainers.clientsOf(unit).isEmpty();
+  boolean endsAsResource() {
+    return !unit.isService()
+        || unit.remainsAfterExit()
+        || !UnitContainers.clientsOf(unit).isEmpty();
+  }
+
+  /** Whether it waits for containers, which outlive their clients. */
+  boolean hasClients() {
+    return JobContainers.existIn(this) || !UnitContainers.clientsOf(unit).isEmpty();
   }
 
   /** Describes how its latest run has failed; empty if it has not. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The containers of a service whose main process is the client of an engine. */
 final class UnitContainers {
@@ -16,6 +17,7 @@ final class UnitContainers {
   private final ServiceState service;
   private final TransientCommands commands;
   private final ContainerSearch search;
+  private final ClientReader reader;
 
   /** The clients, with the variables from files once {@link #find} has read them. */
   private volatile List<ContainerClient> knownClients;
@@ -23,13 +25,30 @@ final class UnitContainers {
   /** Whether a variable that {@link #find} has not read may have options for the clients. */
   private volatile boolean areVariablesUnread;
 
+  /** Finds the clients among the commands of a service. */
+  @FunctionalInterface
+  interface ClientReader {
+    List<ContainerClient> read(
+        ServiceState service, Map<String, String> variables, boolean areVariablesComplete);
+  }
+
   UnitContainers(
       UnitOperation operation, SystemdConnection connection, ServiceState service, UnitRun run) {
+    this(operation, connection, service, run, UnitContainers::findClients);
+  }
+
+  UnitContainers(
+      UnitOperation operation,
+      SystemdConnection connection,
+      ServiceState service,
+      UnitRun run,
+      ClientReader reader) {
+    this.reader = reader;
     this.operation = operation;
     this.service = service;
     commands = new TransientCommands(operation, connection, service);
     search = new ContainerSearch(commands, run.since());
-    knownClients = clientsOf(service);
+    knownClients = reader.read(service, service.variables(), false);
     areVariablesUnread = usesVariables();
   }
 
@@ -77,7 +96,12 @@ final class UnitContainers {
   }
 
   CompletableFuture<Void> end(List<Leftover> leftovers) {
-    return search.end(leftovers, operation.remainingTime());
+    return end(leftovers, operation.remainingTime());
+  }
+
+  /** Gives each container half of the timeout to end by itself. */
+  CompletableFuture<Void> end(List<Leftover> leftovers, Duration timeout) {
+    return search.end(leftovers, timeout);
   }
 
   String describeSilence(Throwable cause) {
@@ -88,13 +112,18 @@ final class UnitContainers {
   /** Lets systemd print the environment if the commands contain variables. */
   private CompletableFuture<List<ContainerClient>> resolveClients() {
     if (!usesVariables()) {
-      return CompletableFuture.completedFuture(clientsOf(service));
+      return CompletableFuture.completedFuture(reader.read(service, service.variables(), false));
     }
-    return commands.readVariables(queryTimeout()).thenApply(all -> findClients(service, all, true));
+    return commands.readVariables(queryTimeout()).thenApply(all -> reader.read(service, all, true));
   }
 
   private boolean usesVariables() {
-    return service.commands("ExecStartPre", "ExecStart").anyMatch(c -> c.line().contains("$"));
+    // Only a job has clients among the commands that follow the main one.
+    Stream<UnitCommand> withClients =
+        service.text("Type").equals("oneshot")
+            ? service.commands("ExecStartPre", "ExecStart", "ExecStartPost")
+            : service.commands("ExecStartPre", "ExecStart");
+    return withClients.anyMatch(command -> command.line().contains("$"));
   }
 
   /** Leaves time to act on a missing answer. */

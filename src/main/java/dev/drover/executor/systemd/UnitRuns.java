@@ -10,10 +10,23 @@ final class UnitRuns {
   /** systemd ignores a file whose name does not end in {@code .conf}. */
   private static final String FILE_NAME = "drover-run";
 
+  private static final String FILE_NAME_FOR_JOB_CLIENTS = "drover-clients";
+
   private final UnitDropIns files;
+  private final String fileName;
 
   UnitRuns(UnitDropIns files) {
+    this(files, FILE_NAME);
+  }
+
+  private UnitRuns(UnitDropIns files, String fileName) {
     this.files = files;
+    this.fileName = fileName;
+  }
+
+  /** Returns the runs of {@link JobContainers}, whose end says nothing about stop commands. */
+  static UnitRuns ofJobClients(UnitDropIns files) {
+    return new UnitRuns(files, FILE_NAME_FOR_JOB_CLIENTS);
   }
 
   /** Records the present state of a service, and returns its run. */
@@ -57,10 +70,10 @@ final class UnitRuns {
   }
 
   private @Nullable UnitRun read(String unit) {
-    return files.readNote(unit, FILE_NAME).flatMap(UnitRun::parse).orElse(null);
+    return files.readNote(unit, fileName).flatMap(UnitRun::parse).orElse(null);
   }
 
   private void write(String unit, UnitRun run) {
-    files.writeNote(unit, FILE_NAME, run.format());
+    files.writeNote(unit, fileName, run.format());
   }
 }

@@ -3,6 +3,7 @@ package dev.drover.executor.systemd;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,5 +20,11 @@ class JobScheduleTest {
       int timeout, int stopTimeOfJob, boolean mayWait, int stopAt, int killAt) {
     assertThat(JobSchedule.of(ofSeconds(timeout), ofSeconds(stopTimeOfJob), mayWait))
         .isEqualTo(new JobSchedule(ofSeconds(stopAt), ofSeconds(killAt)));
+  }
+
+  @Test
+  void leavesTimeToStopContainersAfterTheirClientsAreKilled() {
+    assertThat(new JobSchedule(ofSeconds(300), ofSeconds(396)).leavingTimeForEngine())
+        .isEqualTo(new JobSchedule(ofSeconds(300), ofSeconds(348)));
   }
 }

@@ -48,6 +48,7 @@ class TimerJobTest {
   private final Path folder = SYSTEMD.runDirectory().resolve("systemd/system");
   private final SystemdAgent agent =
       new SystemdAgent(SYSTEMD.busAddress(), Duration.ofSeconds(20), folder, folder);
+  private final FakeEngine engine = new FakeEngine(SYSTEMD.runDirectory(), "engine" + units);
   private final Map<String, String> variables = new HashMap<>();
   private Duration timeout = Duration.ofMinutes(1);
 
@@ -233,6 +234,101 @@ class TimerJobTest {
       assertThat(systemctl("show", "--value", "-p", "LastTriggerUSec", timer)).isIn("", "n/a");
       assertThat(stateOf(job)).isEqualTo("inactive");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ExecStart=DOCKER run --rm --name report image",
+        "ExecStart=/bin/true\nExecStart=DOCKER run --name report image\nExecStart=/bin/true",
+        "ExecStartPre=DOCKER run --rm --name report image\nExecStart=/bin/true",
+        "ExecStart=-DOCKER run --rm --tty --name report image",
+        "RemainAfterExit=yes\nExecStart=DOCKER run --rm --name report image",
+        "ExecStart=/bin/sh -c 'DOCKER compose run --rm --name report reporter'",
+        "ExecStart=DOCKER compose up"
+      })
+  void stopEndsTheContainerOfAOneshotJob(String commands) throws Exception {
+    startWithRunningContainer(commands);
+    variables.put(TimerVariables.INTERRUPTS_JOB, "true");
+
+    OperationResult stop = run(Task.STOP);
+
+    assertThat(stop.exitCode()).as(stop.reason()).isEqualTo(OcfExitCode.OK);
+    assertThat(engine.runsContainer()).isFalse();
+    engine.shutDown();
+    assertThat(probe().exitCode()).isEqualTo(OcfExitCode.NOT_RUNNING);
+  }
+
+  @Test
+  void containerThatHasOutlivedItsClientIsARunningCopy() throws Exception {
+    startWithRunningContainer("ExecStart=DOCKER run --rm --name report image");
+    systemctl("stop", timer, job);
+
+    assertThat(probe().exitCode()).isEqualTo(OcfExitCode.OK);
+    assertThat(monitor().reason()).contains("the container `report` is `running`");
+    assertThat(run(Task.STOP).reason()).contains("was interrupted");
+    assertThat(engine.runsContainer()).isFalse();
+  }
+
+  @Test
+  void killedClientNeedsTheAnswerOfItsEngine() throws Exception {
+    startWithRunningContainer("ExecStart=DOCKER run --rm --name report image");
+    systemctl("stop", timer, job);
+    engine.shutDown();
+
+    assertThat(probe().reason()).contains("engine has not confirmed");
+    timeout = Duration.ofSeconds(2);
+    assertThat(run(Task.STOP).exitCode()).isNotEqualTo(OcfExitCode.OK);
+  }
+
+  @Test
+  void containerWithoutANameFailsTheStop() throws Exception {
+    startWithRunningContainer("ExecStart=DOCKER run --rm image");
+    systemctl("stop", timer, job);
+
+    assertThat(monitor().reason()).contains("--name");
+    timeout = Duration.ofSeconds(2);
+    assertThat(run(Task.STOP).exitCode()).isNotEqualTo(OcfExitCode.OK);
+    assertThat(engine.runsContainer()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ExecStart=DOCKER run --rm --name report image exit 0",
+        "ExecStart=DOCKER run --rm --name report image exit 3",
+        "ExecStart=DOCKER run --rm image exit 0",
+        "ExecStart=/missing/docker run --rm --name report image"
+      })
+  void runThatHasEndedNeedsNoEngine(String commands) throws Exception {
+    install(RARELY, withEngine(commands));
+    run(Task.START);
+    systemctl("start", job);
+    engine.shutDown();
+
+    assertThat(run(Task.STOP)).isEqualTo(OK);
+    assertThat(probe().exitCode()).isEqualTo(OcfExitCode.NOT_RUNNING);
+  }
+
+  @Test
+  void detachedContainerIsNoPartOfTheJob() throws Exception {
+    install(RARELY, withEngine("ExecStart=DOCKER run --detach --name report image"));
+    run(Task.START);
+    systemctl("start", job);
+
+    assertThat(run(Task.STOP)).isEqualTo(OK);
+
+    assertThat(probe().exitCode()).isEqualTo(OcfExitCode.NOT_RUNNING);
+    assertThat(engine.runsContainer()).isTrue();
+  }
+
+  private void startWithRunningContainer(String commands) throws Exception {
+    startWithRunningJob(withEngine(commands));
+    await(engine::runsContainer);
+  }
+
+  private String withEngine(String commands) throws Exception {
+    return "Type=oneshot\nTimeoutStopSec=200ms\n" + commands.replace("DOCKER", engine.install());
   }
 
   private void install(String schedule, String settingsOfJob) throws Exception {
