@@ -20,37 +20,13 @@
   silent:
     - changed: {MultiplyActive: {resource: web}}
 
-"A timer's job does not delay the recovery of its group":
+"A timer's job does not delay the recovery of another resource":
   fires:
-    given:
-      - TimerUnit: nightly
-      - Active: [nightly, n1, STARTED]
-      - GroupMember: {group: site, member: web}
-      - GroupMember: [site, nightly, web, 1]
-      - Failed: [web, n1, true]
+    given: [{TimerUnit: nightly}, {BeingRecovered: [nightly, n1, STARTED, db]}]
     concludes: [{InterruptsJob: [nightly, n1]}]
   silent:
-    - changed: {Failed: {resource: nightly}}
-    - changed: {Failed: {resource: db}}
-    - changed: {Failed: {node: n2}}
-    - changed: {Failed: {mustStop: false}}
-
-"A timer's job does not delay the recovery of a service that it is ordered after":
-  fires:
-    given:
-      - TimerUnit: nightly
-      - Resource: nightly
-      - Active: [nightly, n1, STARTED]
-      - OrderPair: {first: db, firstAction: start, next: nightly, nextAction: start, kind: MANDATORY, symmetry: FORWARD}
-      - Resource: db
-      - Active: [db, n2, STARTED]
-      - Failed: [db, n2, true]
-    concludes: [{InterruptsJob: [nightly, n1]}]
-  silent:
-    - changed: {Failed: {mustStop: false}}
-    - changed: {OrderPair: {next: web}}
-    - changed: {OrderPair: {symmetry: ASYMMETRICAL}}
-    - changed: {OrderPair: {kind: OPTIONAL}}
+    - changed: {BeingRecovered: {cause: nightly}}
+    - changed: {BeingRecovered: {resource: web}}
 
 "A timer makes up for a missed run on the node where it last ran":
   fires:
