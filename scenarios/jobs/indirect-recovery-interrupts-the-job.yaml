@@ -25,6 +25,7 @@ steps:
     when:
       - takes: {resource: nightly, operation: stop, time: 3min}
       - dies: db
+      - time-passes: 15s
     then:
       - {happens: start db, within: 30s}
   - step: its node is lost

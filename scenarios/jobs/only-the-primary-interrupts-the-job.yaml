@@ -28,6 +28,7 @@ steps:
     when:
       - takes: {resource: nightly, operation: stop, time: 3min}
       - fails: {resource: db, operation: monitor, on: a, code: 9}
+      - time-passes: 15s
     then:
       - {happens: promote db, within: 30s}
       - {runs: nightly, on: b}
