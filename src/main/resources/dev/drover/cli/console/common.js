@@ -92,7 +92,7 @@ const LONGEST_PRESS_MS = 10_000;
 
 /**
  * The element under the pressed mouse button or finger. A browser drops the click if it is replaced before the release.
- * @type {{element: Node, limit: number} | undefined}
+ * @type {{element: Node, limit: ReturnType<typeof setTimeout>} | undefined}
  */
 let press;
 
