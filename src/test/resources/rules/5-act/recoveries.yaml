@@ -53,3 +53,16 @@
     - changed: {OrderPair: {symmetry: ASYMMETRICAL}}
     - changed: {OrderPair: {kind: OPTIONAL}}
     - with: [{Resource: {id: "db:1", baseName: db, outermost: db-clone}}, {Active: ["db:1", n1, UNPROMOTED]}]
+
+"A resource is being recovered if one that it is ordered after has lost its role everywhere":
+  fires:
+    given:
+      - TimerUnit: nightly
+      - OrderPair: {first: db, firstAction: start, next: app, nextAction: start, kind: MANDATORY, symmetry: FORWARD}
+      - Resource: app
+      - Active: [app, n1, STARTED]
+    concludes: [{BeingRecovered: [app, n1, STARTED, db]}]
+  silent:
+    - with: [{Resource: db}, {Active: [db, n2, STARTED]}]
+    - changed: {OrderPair: {symmetry: ASYMMETRICAL}}
+    - without: TimerUnit
