@@ -52,7 +52,10 @@ final class JobContainers {
 
   /** Creates an instance for a job that does not work any more. */
   JobContainers(
-      UnitOperation operation, SystemdConnection connection, JobState job, Intervention intervention) {
+      UnitOperation operation,
+      SystemdConnection connection,
+      JobState job,
+      Intervention intervention) {
     this.operation = operation;
     this.job = job;
     files = operation.shared.dropIns();

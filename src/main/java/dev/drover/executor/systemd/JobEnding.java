@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * Completes the stop of a timer that is itself inactive: waits for its {@link TimerJob}, then stops
- * it, and at last kills it, at the times of a {@link JobSchedule}. Then it has the engine stop
- * what is left of its {@link JobContainers}.
+ * it, and at last kills it, at the times of a {@link JobSchedule}. Then it has the engine stop what
+ * is left of its {@link JobContainers}.
  *
  * <p>The timer has lost its permit by now, so the guard refuses each further run.
  */
