@@ -324,7 +324,7 @@ class TimerJobTest {
 
   private void startWithRunningContainer(String commands) throws Exception {
     startWithRunningJob(withEngine(commands));
-    await(engine::runsContainer);
+    awaitInside("test -e /run/engine" + units + "/running");
   }
 
   private String withEngine(String commands) throws Exception {
