@@ -72,7 +72,8 @@ final class ProxyStarterCommand extends StarterCommand {
         "On every node, leave the start to Drover: systemctl disable --now "
             + ShellCommand.quote(unit.name()));
     ServiceLayout layout =
-        new ServiceLayout(names.part("address"), List.of(names.main("proxies"), names.part("address")), null);
+        new ServiceLayout(
+            names.part("address"), List.of(names.main("proxies"), names.part("address")), null);
     return new Starter("proxy", "proxy", layout, values, preparations);
   }
 }

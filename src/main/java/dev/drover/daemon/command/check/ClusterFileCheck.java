@@ -13,13 +13,13 @@ import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceCheck;
 import dev.drover.model.config.ResourceConfig;
-import dev.drover.protocol.Capability;
-import dev.drover.protocol.NeededWithout;
-import java.util.stream.Stream;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.signer.OtherSignerCodes;
+import dev.drover.protocol.Capability;
+import dev.drover.protocol.NeededWithout;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Rejects a cluster file with settings that a running cluster cannot use, and any file while a node
