@@ -38,8 +38,13 @@ record JobState(ServiceState unit) {
    */
   boolean endsAsResource() {
     return !unit.isService()
-        || unit.remainsAfterExit()
+        || (unit.remainsAfterExit() && !leavesOnlyContainers())
         || !UnitContainers.clientsOf(unit).isEmpty();
+  }
+
+  /** Whether the engine alone can tell what is left of a run that has not completed. */
+  private boolean leavesOnlyContainers() {
+    return JobContainers.existIn(this) && !unit.status().isRunning() && !unit.hasStopCommands();
   }
 
   /** Whether it waits for containers, which outlive their clients. */

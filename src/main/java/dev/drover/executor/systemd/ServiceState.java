@@ -359,7 +359,7 @@ record ServiceState(
         .anyMatch(command -> CONTAINER_ENGINE.matcher(command.line()).find());
   }
 
-  private boolean hasStopCommands() {
+  boolean hasStopCommands() {
     return commands("ExecStop", "ExecStopPost").findAny().isPresent();
   }
 
