@@ -37,7 +37,7 @@ resources:
         # A primary that has crashed is recovered and promoted again.
         - {operation: monitor, interval: 3s, role: Promoted, on-fail: demote, timeout: 60s}
         - {operation: monitor, interval: 4s, role: Unpromoted, timeout: 60s}
-        - {operation: monitor, interval: 0s, timeout: 60s}
+        - {operation: monitor, interval: 0, timeout: 60s}
         - {operation: promote, timeout: 60s}
         - {operation: notify, timeout: 60s}
         - {operation: reload, timeout: 60s}
@@ -75,7 +75,7 @@ resources:
       x-drover-answers-at: 10.90.0.100:5432
     operations:
       - {operation: monitor, interval: 10s, timeout: 60s}
-      - {operation: monitor, interval: 0s, timeout: 60s}
+      - {operation: monitor, interval: 0, timeout: 60s}
       - {operation: start, timeout: 60s}
       - {operation: stop, timeout: 60s}
 

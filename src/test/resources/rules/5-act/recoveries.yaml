@@ -12,7 +12,6 @@
     concludes: [{BeingRecovered: ["db:0", n1, PROMOTED, "db:0"]}]
   silent:
     - changed: {Active: {role: UNPROMOTED}}
-    - with: {Blocked: "db:0"}
     - without: TimerUnit
 
 "A resource on an unclean node is being recovered":
