@@ -37,7 +37,7 @@
     concludes: [{CatchesUp: [nightly, n1]}]
   silent:
     - changed: {LastLocation: {node: n2}}
-    - with: {LastFencing: [n2, 150]}
+    - with: {FencedSinceStart: [nightly, n2]}
     - with: {LastStart: [nightly, n2, 150]}
     - with: {Unclean: n2}
 

@@ -2,6 +2,9 @@ package dev.drover.scheduler.facts;
 
 import dev.drover.model.fact.BecameTrue;
 import dev.drover.model.fact.InstanceHasKey;
+import dev.drover.model.AgentId;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.fact.FencedSinceStart;
 import dev.drover.model.fact.LastFencing;
 import dev.drover.model.fact.LastLocation;
 import dev.drover.model.fact.LastNodeAttribute;
@@ -28,6 +31,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.function.Predicate;
 
 /** Creates the facts about past fencings, reboots, starts, moves, checks and attribute values. */
@@ -76,6 +82,7 @@ public final class MemoryFacts {
         facts.add(new LastStart(start.resource(), id(nodes, start.node()), time));
       }
     }
+    addFencingsSinceTimerStarts(facts, state, memory, nodes);
     if (isRead.test(PassedChecks.class)) {
       nodes.entries().forEach(node -> facts.addAll(PassedCheckFacts.of(node)));
     }
@@ -104,6 +111,37 @@ public final class MemoryFacts {
       }
     }
     return facts;
+  }
+
+  private static void addFencingsSinceTimerStarts(
+      List<Object> facts, ClusterState state, ClusterMemory memory, NodeTable nodes) {
+    if (memory.fencings().isEmpty()) {
+      return;
+    }
+    Set<String> timers =
+        state
+            .configuration()
+            .allResources()
+            .filter(each -> each.agent() != null && each.agent().isTimer())
+            .map(ResourceConfig::id)
+            .collect(Collectors.toSet());
+    Map<String, RememberedStart> latestStarts =
+        memory.lastStarts().stream()
+            .filter(start -> timers.contains(start.resource()))
+            .collect(
+                Collectors.toMap(
+                    RememberedStart::resource,
+                    start -> start,
+                    (one, other) -> one.time() >= other.time() ? one : other,
+                    TreeMap::new));
+    for (RememberedStart start : latestStarts.values()) {
+      for (NodeTable.NodeEntry node : nodes.entries()) {
+        Fencing fencing = memory.fencings().get(node.name());
+        if (fencing != null && fencing.time() >= start.time() && !node.name().equals(start.node())) {
+          facts.add(new FencedSinceStart(start.resource(), node.id()));
+        }
+      }
+    }
   }
 
   private static void addMoves(
