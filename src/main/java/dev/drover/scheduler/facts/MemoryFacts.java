@@ -1,10 +1,9 @@
 package dev.drover.scheduler.facts;
 
-import dev.drover.model.fact.BecameTrue;
-import dev.drover.model.fact.InstanceHasKey;
-import dev.drover.model.AgentId;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.fact.BecameTrue;
 import dev.drover.model.fact.FencedSinceStart;
+import dev.drover.model.fact.InstanceHasKey;
 import dev.drover.model.fact.LastFencing;
 import dev.drover.model.fact.LastLocation;
 import dev.drover.model.fact.LastNodeAttribute;
@@ -33,8 +32,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Creates the facts about past fencings, reboots, starts, moves, checks and attribute values. */
 public final class MemoryFacts {
@@ -137,7 +136,9 @@ public final class MemoryFacts {
     for (RememberedStart start : latestStarts.values()) {
       for (NodeTable.NodeEntry node : nodes.entries()) {
         Fencing fencing = memory.fencings().get(node.name());
-        if (fencing != null && fencing.time() >= start.time() && !node.name().equals(start.node())) {
+        if (fencing != null
+            && fencing.time() >= start.time()
+            && !node.name().equals(start.node())) {
           facts.add(new FencedSinceStart(start.resource(), node.id()));
         }
       }
