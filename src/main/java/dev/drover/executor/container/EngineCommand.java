@@ -118,6 +118,26 @@ final class EngineCommand {
         .toList();
   }
 
+  /** Returns the shortest command that waits for the same container, for each such container. */
+  List<String> summarize() {
+    String program = words.get(0).replaceFirst("(.*/)?(\\w+)(-compose)?", "$2");
+    return toClients().stream()
+        .filter(client -> !client.isDetached())
+        .map(client ->
+            program + summarizeArguments(client.selector(), client.forwardsSignals() ? "" : " -t"))
+        .toList();
+  }
+
+  /** Listing a project needs its directory and variables, so any new container may belong to it. */
+  private String summarizeArguments(Selector selector, String options) {
+    if (selector instanceof Named named) {
+      return " run" + options + " --name=" + named.name();
+    }
+    return compose == null && !operands.isEmpty()
+        ? " run" + options + " " + operands.get(0)
+        : " compose run" + options;
+  }
+
   /** Checks whether the command gives a container a restart policy. */
   boolean setsRestartPolicy() {
     if (verb == Verb.RUN) {

@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The containers of a oneshot {@link TimerJob} whose processes have ended. As a resource, such a
- * unit only launches its service. As a job, it waits for its containers, which outlive a client
- * that is killed.
+ * The containers of a {@link TimerJob} whose processes have ended, if it is a oneshot unit or runs
+ * a script. As a resource, such a unit only launches its service. As a job, it waits for its
+ * containers, which outlive a client that is killed.
  *
  * <p>Only the agent's thread uses this class.
  */
@@ -65,12 +65,23 @@ final class JobContainers {
         job.unit().status().isRunning() ? UnitRun.NONE : runs.observe(job.name(), job.unit());
     clientEnd = JobClientEnd.of(job.unit(), run, intervention);
     containers =
-        new UnitContainers(operation, connection, job.unit(), run, JobContainers::findClients);
+        new UnitContainers(
+            operation,
+            connection,
+            job.unit(),
+            run,
+            job.observedClients().isEmpty()
+                ? JobContainers::findClients
+                : (service, variables, areVariablesComplete) -> job.observedClients());
+  }
+
+  /** Checks whether a job waits for a container, as its commands or its processes have shown. */
+  static boolean existIn(JobState job) {
+    return areVisibleIn(job.unit()) || !job.observedClients().isEmpty();
   }
 
   /** Checks whether a job is a oneshot unit whose commands visibly wait for a container. */
-  static boolean existIn(JobState job) {
-    ServiceState unit = job.unit();
+  static boolean areVisibleIn(ServiceState unit) {
     return unit.text("Type").equals("oneshot")
         && !findClients(unit, unit.variables(), false).isEmpty();
   }
@@ -126,6 +137,7 @@ final class JobContainers {
     }
     if (active.isEmpty()) {
       files.removeNote(job.name(), SURVIVOR_NOTE);
+      ObservedClients.forget(files, job.name());
       runs.confirmStop(job.name(), job.unit());
       return Optional.empty();
     }

@@ -1,9 +1,15 @@
 package dev.drover.executor.systemd;
 
+import dev.drover.executor.container.ContainerClient;
+import java.util.List;
 import java.util.Optional;
 
-/** What the state of a unit means for a {@link TimerJob}. */
-record JobState(ServiceState unit) {
+/**
+ * What the state of a unit means for a {@link TimerJob}.
+ *
+ * @param observedClients see {@link ObservedClients}
+ */
+record JobState(ServiceState unit, List<ContainerClient> observedClients) {
   String name() {
     return unit.status().name;
   }
@@ -44,7 +50,7 @@ record JobState(ServiceState unit) {
 
   /** Whether the engine alone can tell what is left of a run that has not completed. */
   private boolean leavesOnlyContainers() {
-    return JobContainers.existIn(this) && !unit.status().isRunning() && !unit.hasStopCommands();
+    return JobContainers.areVisibleIn(unit) && !unit.status().isRunning() && !unit.hasStopCommands();
   }
 
   /** Whether it waits for containers, which outlive their clients. */

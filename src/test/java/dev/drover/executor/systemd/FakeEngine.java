@@ -7,7 +7,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 
 /**
  * A program {@code docker} for a {@link LoneSystemd}. Its only container, {@code report}, is a
- * file, so it ignores signals and outlives its client.
+ * file, so it ignores signals and outlives its client. With {@code --visible}, that client keeps its
+ * command line, as a real one does.
  */
 final class FakeEngine {
   private static final String SCRIPT =
@@ -18,6 +19,7 @@ final class FakeEngine {
       case " $* " in
         *" exit "*) for code; do :; done; exit "$code" ;;
         *" --detach "*) touch running ;;
+        *" --visible "*) trap '' TERM; touch running; sleep 999; exit ;;
         *" --tty "*) touch running; exec sleep 999 ;;
         *" run "* | *" up "*) trap '' TERM; touch running; exec sleep 999 ;;
         *" ps "*) [ ! -e running ] || echo 0123456789ab ;;

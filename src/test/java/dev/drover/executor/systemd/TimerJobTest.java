@@ -270,6 +270,31 @@ class TimerJobTest {
     assertThat(engine.runsContainer()).isFalse();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"oneshot", "simple"})
+  void stopEndsTheContainerThatAScriptHasStarted(String type) throws Exception {
+    startWithContainerOfScript(type);
+    variables.put(TimerVariables.INTERRUPTS_JOB, "true");
+
+    OperationResult stop = run(Task.STOP);
+
+    assertThat(stop.exitCode()).as(stop.reason()).isEqualTo(OcfExitCode.OK);
+    assertThat(engine.runsContainer()).isFalse();
+    engine.shutDown();
+    assertThat(probe().exitCode()).isEqualTo(OcfExitCode.NOT_RUNNING);
+  }
+
+  @Test
+  void containerOfAScriptIsRememberedAfterItsClientWasKilled() throws Exception {
+    startWithContainerOfScript("oneshot");
+    assertThat(monitor()).isEqualTo(OK);
+    systemctl("stop", timer, job);
+
+    assertThat(probe().exitCode()).isEqualTo(OcfExitCode.OK);
+    assertThat(run(Task.STOP).reason()).contains("was interrupted");
+    assertThat(engine.runsContainer()).isFalse();
+  }
+
   @Test
   void killedClientNeedsTheAnswerOfItsEngine() throws Exception {
     startWithRunningContainer("ExecStart=DOCKER run --rm --name report image");
@@ -325,6 +350,16 @@ class TimerJobTest {
   private void startWithRunningContainer(String commands) throws Exception {
     startWithRunningJob(withEngine(commands));
     awaitInside("test -e /run/engine" + units + "/running");
+  }
+
+  private void startWithContainerOfScript(String type) throws Exception {
+    String directory = engine.install().replace("/docker", "");
+    Files.writeString(
+        fileOfJob("sh"), "name=report\ndocker run --rm --name $name image --visible\necho done\n");
+    startWithRunningJob(
+        "Type=%s\nTimeoutStopSec=200ms\nEnvironment=PATH=%s:/usr/bin:/bin\nExecStart=/bin/sh /run/%s.sh"
+            .formatted(type, directory, job));
+    awaitInside("test -e " + directory + "/running");
   }
 
   private String withEngine(String commands) throws Exception {
