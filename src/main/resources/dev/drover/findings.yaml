@@ -136,6 +136,7 @@ Fencing devices:
       and `fence_virsh` do. When the host fails, nothing can confirm that its
       guest is off. Add a witness, and make `watchdog` the last level.
   signer-needs-virtual-watchdog:
+    severity: [danger]
     see: docs/guarantees.md
     text: |-
       The cluster has a signer, and a virtual machine whose last fencing level is
@@ -166,8 +167,9 @@ Fencing devices:
   watchdog-unknown:
     text: |-
       A running node has a `watchdog` level, or no device, but takes no leases.
-      Set `watchdog` in its site file. A cluster file that states its witnesses
-      can get this finding too; give the node the key `watchdog` there.
+      Set `watchdog` in its site file, and load a driver without "magic close" with
+      `nowayout=1`. A cluster file that states its witnesses can get this finding
+      too; give the node the key `watchdog` there.
   fencing-method-cycle:
     severity: [danger]
     text: |-
@@ -368,6 +370,17 @@ Disks and addresses:
     text: |-
       Two resources mount the same `device` with such a file system, and can run
       on different nodes. That corrupts a shared disk.
+  disk-mounted-at-boot:
+    severity: [danger]
+    text: |-
+      A node's `/etc/fstab` mounts such a file system, so a node that boots
+      corrupts it. Remove the entry, or give it the option `noauto`.
+  drbd-without-fencing:
+    severity: [danger]
+    see: docs/drbd.md
+    text: |-
+      A DRBD resource lacks `fencing resource-and-stonith` or the handler
+      `fence-peer`, and has no `quorum`. A failover can then lose writes.
   address-invalid:
     severity: [broken]
     text: |-

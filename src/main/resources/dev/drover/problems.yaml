@@ -359,6 +359,16 @@ Nodes and fencing:
       A mount of a Compose project uses `~`, `HOME` or `PWD`, so it can differ from
       the one that you get in a shell. `status` names the path that Drover mounts.
       Write that path into the file, and the service keeps its data.
+  disk-mounted-at-boot:
+    see: docs/quick-start.md
+    text: |-
+      A node's `/etc/fstab` mounts the disk of a resource, which corrupts it if
+      another node uses it then. Remove the entry.
+  drbd-without-fencing:
+    see: docs/drbd.md
+    text: |-
+      A DRBD resource lacks the settings that keep an outdated disk from being
+      promoted, so a failover can lose writes. Add them.
   examination-failed:
     see: docs/monitoring.md
     text: |-

@@ -25,8 +25,8 @@ public final class KernelWatchdog {
   /**
    * The timeout and stop behaviour of a watchdog.
    *
-   * @param timeout how long after the last keepalive the machine is reset; empty if this is unknown
-   *     or the watchdog resets nothing
+   * @param timeout how long after the last keepalive the machine is reset; empty if this is
+   *     unknown, or if the watchdog resets nothing or stops when the daemon dies
    * @param cannotBeStopped whether the watchdog cannot be disarmed once it was opened
    */
   public record WatchdogProperties(Optional<Duration> timeout, boolean cannotBeStopped) {
@@ -46,13 +46,22 @@ public final class KernelWatchdog {
         folder = sysfs.resolve("module/ipmi_watchdog/parameters");
       }
       // Only IPMI has an action.
-      boolean resetsMachine = !readValue(folder.resolve("action")).equals("none");
+      boolean hasAction = !readValue(folder.resolve("action")).equals("none");
+      boolean cannotBeStopped = Set.of("1", "Y").contains(readValue(folder.resolve("nowayout")));
+      boolean resetsMachine = hasAction && (cannotBeStopped || !stopsOnClose(folder));
       String seconds = readValue(folder.resolve("timeout"));
       return new WatchdogProperties(
           resetsMachine && seconds.matches("[1-9]\\d{0,8}")
               ? Optional.of(Duration.ofSeconds(Long.parseLong(seconds)))
               : Optional.empty(),
-          Set.of("1", "Y").contains(readValue(folder.resolve("nowayout"))));
+          cannotBeStopped);
+    }
+
+    /** Older kernels do not show the options of a driver. */
+    private static boolean stopsOnClose(Path folder) {
+      String options = readValue(folder.resolve("options"));
+      return options.matches("0x\\p{XDigit}{1,8}")
+          && (Long.decode(options) & MAGIC_CLOSE_OPTION) == 0;
     }
 
     /** Returns an empty text if the file cannot be read. */
@@ -76,6 +85,9 @@ public final class KernelWatchdog {
 
   /** How many keepalives must fit into the timeout, so that a late one does no harm. */
   private static final int KEEPALIVES_PER_TIMEOUT = 2;
+
+  /** {@code WDIOF_MAGICCLOSE}. A driver without it stops whenever its device is closed. */
+  private static final int MAGIC_CLOSE_OPTION = 0x100;
 
   private static final byte KEEPALIVE = 0;
   private static final byte MAGIC_CLOSE = 'V';

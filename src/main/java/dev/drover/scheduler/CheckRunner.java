@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class CheckRunner implements ConfigurationChecks {
   private static final Pattern REPORTED_FACT =
       Pattern.compile(
-          "\\b(?:AdvisedTimeout|InvalidParameter|MigratedAgent|MissingAgent|MissingSecretFile|ParameterMistake|ReportedUnit|ShellDependentMount|SignerRestartPolicy|SiteNodeTimeout|StartedByOtherUnit|StartsAtBoot|WithoutReach)\\s*\\(");
+          "\\b(?:AdvisedTimeout|InvalidParameter|MigratedAgent|MissingAgent|MissingSecretFile|MountedAtBoot|ParameterMistake|ReportedUnit|ShellDependentMount|SignerRestartPolicy|SiteNodeTimeout|StartedByOtherUnit|StartsAtBoot|UnfencedDrbd|WithoutReach)\\s*\\(");
 
   /** Matches a custom option, or the names with which a pattern compares that of an attribute. */
   private static final Pattern READ_NAMES =

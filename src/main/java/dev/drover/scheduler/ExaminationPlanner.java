@@ -9,8 +9,8 @@ import dev.drover.model.config.Secrets;
 import dev.drover.model.config.SignerOptions;
 import dev.drover.model.fact.ConfiguredAgent;
 import dev.drover.model.fact.ExaminationKind;
-import dev.drover.model.plan.ComposeFileExaminations;
 import dev.drover.model.plan.Examination;
+import dev.drover.model.plan.NodeFileExaminations;
 import dev.drover.model.signer.DataDirectory;
 import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.status.Claim;
@@ -58,7 +58,7 @@ public final class ExaminationPlanner {
 
   private final PrimitiveSettings settings;
   private final ResourceTies ties;
-  private final ComposeFileExaminations composeFiles;
+  private final NodeFileExaminations nodeFiles;
   private final boolean limitsDiscovery;
 
   /** The primitives that may be active on any node. */
@@ -74,7 +74,7 @@ public final class ExaminationPlanner {
     }
     settings = new PrimitiveSettings(state, now);
     ties = new ResourceTies(state.configuration());
-    composeFiles = new ComposeFileExaminations(state.configuration());
+    nodeFiles = new NodeFileExaminations(state.configuration());
     state.status().nodes().forEach(node -> active.addAll(rolesOn(node).keySet()));
     limitsDiscovery =
         state.configuration().locations().stream()
@@ -186,7 +186,7 @@ public final class ExaminationPlanner {
     if (directory != null) {
       all.add(create(ExaminationKind.SPACE, primitive, Map.of(), directory.toVariables()));
     }
-    all.addAll(composeFiles.recurring(primitive.name(), primitive.agent(), parameters));
+    all.addAll(nodeFiles.recurring(primitive.name(), primitive.agent(), parameters));
     if (primitive.agent().standard().equals("ocf")
         && (isIdle || scopeOf(primitive) == ExaminationScope.ALWAYS)) {
       all.add(

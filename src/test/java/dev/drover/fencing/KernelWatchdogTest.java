@@ -141,6 +141,17 @@ class KernelWatchdogTest {
   }
 
   @Test
+  void driverThatStopsWhenTheDaemonDiesHasNoTimeout() throws IOException {
+    String directory = "class/watchdog/watchdog0";
+    writeSysfs(directory, Map.of("timeout", "30", "nowayout", "0", "options", "0x8080"));
+    assertEquals(Optional.empty(), readProperties("watchdog").timeout());
+    writeSysfs(directory, Map.of("nowayout", "1"));
+    assertEquals(properties(30, true), readProperties("watchdog"));
+    writeSysfs(directory, Map.of("nowayout", "0", "options", "0x8180"));
+    assertEquals(properties(30, false), readProperties("watchdog"));
+  }
+
+  @Test
   void ipmiWithoutActionHasNoTimeout() throws IOException {
     writeSysfs(IPMI_PARAMETERS, Map.of("timeout", "10", "action", "none"));
     assertEquals(Optional.empty(), readProperties("watchdog").timeout());

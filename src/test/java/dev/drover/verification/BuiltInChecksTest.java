@@ -11,6 +11,7 @@ import dev.drover.model.fact.Finding;
 import dev.drover.model.fact.MigratedAgent;
 import dev.drover.model.fact.MissingAgent;
 import dev.drover.model.fact.MissingSecretFile;
+import dev.drover.model.fact.MountedAtBoot;
 import dev.drover.model.fact.ParameterMistake;
 import dev.drover.model.fact.ReportedUnit;
 import dev.drover.model.fact.ShellDependentMount;
@@ -18,6 +19,7 @@ import dev.drover.model.fact.SignerRestartPolicy;
 import dev.drover.model.fact.SiteNodeTimeout;
 import dev.drover.model.fact.StartedByOtherUnit;
 import dev.drover.model.fact.StartsAtBoot;
+import dev.drover.model.fact.UnfencedDrbd;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.fact.WithoutReach;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
@@ -925,6 +927,16 @@ class BuiltInChecksTest {
                   "mount-depends-on-shell",
                   "web",
                   new ShellDependentMount("web", "b", "the service `db` mounts /data at /data"))
+              .butNot(),
+          reports(
+                  "disk-mounted-at-boot",
+                  "web",
+                  new MountedAtBoot("web", "b", "/etc/fstab mounts /dev/sdb1 at /srv"))
+              .butNot(),
+          reports(
+                  "drbd-without-fencing",
+                  "web",
+                  new UnfencedDrbd("web", "b", "the DRBD resource `r0` lacks the handler"))
               .butNot(),
           reports("secret-file-missing", "off-a", new MissingSecretFile("off-a", "b", "password"))
               .butNot(),

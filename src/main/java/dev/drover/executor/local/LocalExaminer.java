@@ -55,6 +55,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs examinations on threads and processes of their own, so that no operation waits for one. */
 public final class LocalExaminer implements Examiner, AutoCloseable {
   private static final int MAX_PROGRAMS = 8;
+  private static final Path FSTAB = Path.of("/etc/fstab");
   private static final ExaminationResult UNKNOWN_DATABASE =
       ExaminationResult.assumed("the node's release does not know this database");
 
@@ -124,6 +125,8 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
         case SPACE -> examineSpace(examination);
         case RESTART_POLICY -> examineRestartPolicies(examination);
         case MOUNTS -> mounts.examine(callOf(examination), programs, isRequested);
+        case FSTAB -> new FstabExaminer(programs, FSTAB).examine(examination.parameters());
+        case DRBD -> new DrbdExaminer(programs).examine(examination.parameters());
         case SECRETS -> examineSecrets(examination.parameters());
         case CHECK -> runCheck(examination, programs);
         case FENCING, REACH -> throw new IllegalArgumentException(examination.toString());

@@ -50,7 +50,9 @@ record JobState(ServiceState unit, List<ContainerClient> observedClients) {
 
   /** Whether the engine alone can tell what is left of a run that has not completed. */
   private boolean leavesOnlyContainers() {
-    return JobContainers.areVisibleIn(unit) && !unit.status().isRunning() && !unit.hasStopCommands();
+    return JobContainers.areVisibleIn(unit)
+        && !unit.status().isRunning()
+        && !unit.hasStopCommands();
   }
 
   /** Whether it waits for containers, which outlive their clients. */

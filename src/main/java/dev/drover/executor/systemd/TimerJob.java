@@ -68,7 +68,9 @@ final class TimerJob {
             connection
                 .requestStatus(job)
                 .thenCompose(connection::requestServiceState)
-                .thenApply(state -> Optional.of(new JobState(state, ObservedClients.update(shared.dropIns(), state)))))
+                .thenApply(state ->
+                    Optional.of(
+                        new JobState(state, ObservedClients.update(shared.dropIns(), state)))))
         .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
   }
 

@@ -18,6 +18,10 @@ public enum ExaminationKind {
   RESTART_POLICY,
   /** The mounts of a Compose project, which must not depend on the home or working directory. */
   MOUNTS,
+  /** The entries of {@code /etc/fstab} for a file system that only one node may mount. */
+  FSTAB,
+  /** The settings with which DRBD keeps an outdated disk from being promoted. */
+  DRBD,
   /** The secret files that a resource's parameters and checks name. */
   SECRETS,
   /** A configured check that belongs to no monitor. */

@@ -65,7 +65,7 @@ public record Examination(
    */
   public ExaminationResult resultOfHang(String reason) {
     return switch (subject.kind()) {
-      case DATABASE, RESTART_POLICY, MOUNTS -> ExaminationResult.GAVE_WAY;
+      case DATABASE, RESTART_POLICY, MOUNTS, FSTAB, DRBD -> ExaminationResult.GAVE_WAY;
       default -> ExaminationResult.failed(reason);
     };
   }

@@ -65,6 +65,18 @@ public record JudgedExaminations(List<JudgedFault> faults) {
                   resource,
                   cause,
                   RemedyKind.STATE_MOUNTED_PATH.of(node));
+          case FSTAB ->
+              ClusterProblem.warning(
+                  ProblemId.DISK_MOUNTED_AT_BOOT,
+                  resource,
+                  cause,
+                  RemedyKind.REMOVE_FSTAB_ENTRY.of(node));
+          case DRBD ->
+              ClusterProblem.warning(
+                  ProblemId.DRBD_WITHOUT_FENCING,
+                  resource,
+                  cause,
+                  RemedyKind.ADD_DRBD_FENCING.of(node));
           default ->
               ClusterProblem.warning(ProblemId.EXAMINATION_NOTICE, resource, cause, Remedy.NONE);
         };
@@ -95,6 +107,8 @@ public record JudgedExaminations(List<JudgedFault> faults) {
                   "can come back at boot and sign twice, because of its Compose file";
               case MOUNTS ->
                   "has a mount that depends on `~`, HOME or PWD, which Drover does not set";
+              case FSTAB -> "can be mounted at boot while another node uses it";
+              case DRBD -> "can be promoted although it has missed writes";
               default -> "needs attention";
             };
         return "%s on %s %s: %s".formatted(subject.resource(), node, meaning, fault.describe());

@@ -306,6 +306,8 @@ public enum RemedyKind {
   STATE_MOUNTED_PATH(
       "write that absolute path in its place on %1$s, unless the data that you want is elsewhere",
       ""),
+  REMOVE_FSTAB_ENTRY("remove that entry on %1$s, or give it the option `noauto`", ""),
+  ADD_DRBD_FENCING("add that on %1$s as the manual shows, and run `drbdadm adjust` there", ""),
   REPAIR_EXAMINED(
       "repair that on %1$s; the next examination notices the repair",
       "drover cluster wait --ready 30s"),

@@ -20,6 +20,8 @@ public record ExaminationSubject(ExaminationKind kind, String resource, String n
       case SPACE -> "the free space of " + resource;
       case RESTART_POLICY -> "the restart policies of " + resource;
       case MOUNTS -> "the mounts of " + resource;
+      case FSTAB -> "the entries of /etc/fstab for " + resource;
+      case DRBD -> "the configuration of DRBD for " + resource;
       case SECRETS -> "the secret files of " + resource;
       case CHECK -> "the check `%s` of %s".formatted(name, resource);
       case FENCING -> "the fencing of %s by %s".formatted(name, resource);

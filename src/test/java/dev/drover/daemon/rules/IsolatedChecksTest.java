@@ -8,11 +8,13 @@ import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.model.fact.AdvisedTimeout;
 import dev.drover.model.fact.MissingAgent;
 import dev.drover.model.fact.MissingSecretFile;
+import dev.drover.model.fact.MountedAtBoot;
 import dev.drover.model.fact.ParameterMistake;
 import dev.drover.model.fact.ReportedUnit;
 import dev.drover.model.fact.ShellDependentMount;
 import dev.drover.model.fact.SignerRestartPolicy;
 import dev.drover.model.fact.StartsAtBoot;
+import dev.drover.model.fact.UnfencedDrbd;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.fact.WithoutReach;
 import dev.drover.model.plan.ConfigurationChecks;
@@ -40,6 +42,8 @@ class IsolatedChecksTest {
           new MissingSecretFile("web", "a", "password"),
           new ShellDependentMount("web", "a", "the service `db` mounts /data at /data"),
           new SignerRestartPolicy("web", "a", "the service `node` has `restart: always`"),
+          new MountedAtBoot("web", "a", "/etc/fstab mounts /dev/sdb1 at /srv"),
+          new UnfencedDrbd("web", "a", "the DRBD resource `r0` lacks the handler"),
           new ParameterMistake("web", "port", true, ""),
           new ReportedUnit("web", "b", "oneshot", false, "run", "", 900_000),
           new StartsAtBoot("web", "b", "systemctl disable web"));

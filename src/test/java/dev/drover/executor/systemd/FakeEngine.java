@@ -7,8 +7,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 
 /**
  * A program {@code docker} for a {@link LoneSystemd}. Its only container, {@code report}, is a
- * file, so it ignores signals and outlives its client. With {@code --visible}, that client keeps its
- * command line, as a real one does.
+ * file, so it ignores signals and outlives its client. With {@code --visible}, that client keeps
+ * its command line, as a real one does.
  */
 final class FakeEngine {
   private static final String SCRIPT =

@@ -187,7 +187,7 @@ public final class VerificationHandler {
     services.removeIf(service -> known.contains(service) && !newlySingle.contains(service));
     ObservationSurvey questions = new ObservationSurvey(survey.answeringNodes(after));
     questions.askAboutAgents(after, isWanted);
-    questions.askAboutComposeFiles(after, isWanted);
+    questions.askAboutNodeFiles(after, isWanted);
     questions.askAboutBoot(services);
     questions.askAboutReach(context.site());
     survey.ask(

@@ -51,7 +51,7 @@ public final class ObservationSurvey {
 
   private final List<String> nodes;
   private final List<Question> questions = new ArrayList<>();
-  private final ComposeFileSurvey composeFiles = new ComposeFileSurvey();
+  private final NodeFileSurvey nodeFiles = new NodeFileSurvey();
 
   /**
    * Creates a survey without questions.
@@ -109,14 +109,14 @@ public final class ObservationSurvey {
     }
   }
 
-  /** Adds the questions about the Compose files of the resources that have some agents. */
-  public void askAboutComposeFiles(Configuration configuration, Predicate<String> isWanted) {
-    composeFiles.ask(configuration, isWanted, nodes);
+  /** Adds the questions about the nodes' files for the resources that have some agents. */
+  public void askAboutNodeFiles(Configuration configuration, Predicate<String> isWanted) {
+    nodeFiles.ask(configuration, isWanted, nodes);
   }
 
   /** Returns how long the answers may take. Compose is slow to start. */
   public Duration timeout() {
-    return composeFiles.questions().isEmpty() ? NodeSurvey.TIMEOUT : COMPOSE_TIMEOUT;
+    return nodeFiles.questions().isEmpty() ? NodeSurvey.TIMEOUT : COMPOSE_TIMEOUT;
   }
 
   private static Stream<Setting> secretFiles(Configuration configuration) {
@@ -154,7 +154,7 @@ public final class ObservationSurvey {
    */
   public List<Question> questions() {
     Map<Class<?>, Integer> counts = new HashMap<>();
-    return Stream.concat(questions.stream(), composeFiles.questions().stream())
+    return Stream.concat(questions.stream(), nodeFiles.questions().stream())
         .filter(each ->
             each.request() instanceof FindMissingAgents
                 || counts.merge(each.request().getClass(), 1, Integer::sum) <= MAX_QUESTIONS)
@@ -179,7 +179,7 @@ public final class ObservationSurvey {
         silentNodes.add(question.node());
       }
     }
-    composeFiles.evaluate(answers, configuration, collector);
+    nodeFiles.evaluate(answers, configuration, collector);
     List<String> unreachable =
         configuration.nodes().stream()
             .map(NodeConfig::name)

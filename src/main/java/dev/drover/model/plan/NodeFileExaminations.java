@@ -5,7 +5,10 @@ import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.fact.AgentTrait;
+import dev.drover.model.fact.ConfiguredAgent;
 import dev.drover.model.fact.ExaminationKind;
+import dev.drover.model.fact.ValueParser;
 import dev.drover.model.signer.SignerConfig;
 import dev.drover.model.status.ExaminationSubject;
 import java.util.ArrayList;
@@ -15,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists what each node examines in the Compose files of a configuration, whatever it runs. */
-public final class ComposeFileExaminations {
+/** Lists what each node examines in its Compose files and its set-up of disks, whatever it runs. */
+public final class NodeFileExaminations {
   /** Keeps the examinations for a check apart from the recurring ones, which may be running. */
   private static final String FOR_CHECK = "check";
 
@@ -25,7 +28,7 @@ public final class ComposeFileExaminations {
   /** A container that comes back by itself is harmless if only a promotion lets it sign. */
   private final Set<String> signersOnceStarted;
 
-  public ComposeFileExaminations(Configuration configuration) {
+  public NodeFileExaminations(Configuration configuration) {
     this.configuration = configuration;
     signersOnceStarted =
         SignerConfig.in(configuration).stream()
@@ -61,10 +64,19 @@ public final class ComposeFileExaminations {
     if (signersOnceStarted.contains(primitive) && (agent.isComposeProject() || agent.mayBeUnit())) {
       kinds.add(ExaminationKind.RESTART_POLICY);
     }
-    Map<String, String> project = agent.isComposeProject() ? parameters : Map.of();
+    var configured = new ConfiguredAgent(primitive, agent.toString(), agent.type(), parameters);
+    // With `force_clones`, each node mounts a disk of its own.
+    if (configured.mountsExclusively()
+        && !ValueParser.isTrue(configured.parameter("force_clones"))) {
+      kinds.add(ExaminationKind.FSTAB);
+    }
+    if (agent.standard().equals("ocf") && configured.has(AgentTrait.DRBD)) {
+      kinds.add(ExaminationKind.DRBD);
+    }
+    Map<String, String> needed = agent.mayBeUnit() ? Map.of() : parameters;
     return kinds.stream()
         .map(kind -> new ExaminationSubject(kind, primitive, name))
-        .map(subject -> new Examination(subject, agent, project, Map.of()))
+        .map(subject -> new Examination(subject, agent, needed, Map.of()))
         .toList();
   }
 }
