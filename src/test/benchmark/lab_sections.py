@@ -4,12 +4,17 @@ import os
 import statistics
 import subprocess
 import time
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 
-from comparison import Comparison, Release
-from results import MeasurementError, Results, run, table
+from comparison import CURRENT_RELEASE, Comparison, Release
+from results import MeasurementError, Results, run, spread, table
 
 # Scenarios that restart daemons come last, so that the others do not measure a Java that has just started.
 SCENARIOS = ("flap", "kill", "standby", "off", "cut", "split", "cold")
+STACKS = ("drover", "pacemaker", "keepalived")
+IDLE_COSTS = {"megabytes": "memory (PSS), MB", "seconds_per_hour": "processor seconds per hour", "status_ms": "the status command, ms"}
+WARM_UP_SECONDS = 180
 # All three wait 3 s for a lost node, because Patroni's loop and retries do not fit into less.
 DATABASE_TIMEOUTS = {"drover": "node_timeout=3s", "pacemaker": "token=3000", "patroni": "ttl=3"}
 EARLY_KILLS = 10
@@ -44,12 +49,12 @@ def list_problems(rows):
 
 
 def failover(nodes, results):
-    """Takes one cluster of each stack through all missing runs. A pair has the fencing delay of the quick start."""
+    """Takes one cluster of each stack through all missing runs. Only Pacemaker's pair needs a fencing delay."""
     train_checkout()
-    options = ["flap_watch=8"] + ["fencing_delay=15s"] * (nodes == 2)
     scenarios = [scenario for scenario in SCENARIOS if scenario != "split" or nodes > 2]
     rows = []
-    for stack in ("drover", "pacemaker", "keepalived"):
+    for stack in STACKS:
+        options = ["flap_watch=8"] + ["fencing_delay=15s"] * (nodes == 2 and stack == "pacemaker")
         wanted = {f"{stack}-{scenario}-{number + 1}": scenario for scenario in scenarios for number in range(results.runs)}
         # A lab ends after a run from which its cluster does not recover.
         while missing := [name for name in wanted if not results.file(name).exists()]:
@@ -61,6 +66,25 @@ def failover(nodes, results):
                 raise MeasurementError(f"the lab ended before `{missing[0]}`")
         rows += map(results.read, wanted)
     return report(rows)
+
+
+def idle_node(results: Results) -> str:
+    """Measures an idle pair of each stack. They run at the same time, because they hardly use the processor."""
+    def measure_stack(stack: str) -> list[dict[str, int]]:
+        options = [f"quiet={WARM_UP_SECONDS}"] + [f"from={CURRENT_RELEASE.home}"] * (stack == "drover")
+        rows = list(lab(results, stack, options, "--runs", results.runs, "--scenario", "idle"))
+        if len(rows) < results.runs or list_problems(rows):
+            raise MeasurementError(f"the pair of `{stack}` has not stayed idle{list_problems(rows)}")
+        return [row["idle_cost"] for row in rows]
+
+    def measure() -> list[list[dict[str, int]]]:
+        CURRENT_RELEASE.install()
+        with ThreadPoolExecutor() as threads:
+            return list(threads.map(measure_stack, STACKS))
+
+    stacks = results.take("all", measure)
+    lines = ((label, *(spread([cost[key] for cost in costs], 0) for costs in stacks)) for key, label in IDLE_COSTS.items())
+    return table(("the active node of an idle pair", *STACKS), *lines)
 
 
 def outages(scenarios, results, comparison):
@@ -103,6 +127,18 @@ def idle_memory(rounds, scenario, comparison):
 
     return table(("private memory of an idle daemon, MB", *comparison.columns()),
                  ("the largest of three members", *cells(max)), ("their mean", *cells(statistics.mean)))
+
+
+def postgresql_pair(results: Results) -> str:
+    """Takes the PostgreSQL starter's pair and Patroni through the same steps, each in one cluster."""
+    steps = ["switchover", "kill"] * results.runs + ["off", "return"] * results.runs
+
+    def measure(stack: str, name: str) -> list[dict[str, object]]:
+        return list(lab(results, stack, [f"only={':'.join(steps[:-1])}", DATABASE_TIMEOUTS[stack]], "--database", name, "--runs", 1))
+
+    train_checkout()
+    databases = {"drover": "postgresql-pair-alone", "patroni": "postgresql"}
+    return report([step for stack, name in databases.items() for step in results.take(stack, partial(measure, stack, name))])
 
 
 def database(name, results):
