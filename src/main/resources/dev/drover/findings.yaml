@@ -134,7 +134,8 @@ Fencing devices:
     text: |-
       Every way of fencing a virtual machine needs its hypervisor, as `fence_pve`
       and `fence_virsh` do. When the host fails, nothing can confirm that its
-      guest is off. Add a witness, and make `watchdog` the last level.
+      guest is off. Add a device that turns the host off. Without a signer, you can
+      instead add a witness, and make `watchdog` the last level.
   signer-needs-virtual-watchdog:
     severity: [danger]
     see: docs/guarantees.md

@@ -8,10 +8,11 @@ import java.util.Set;
 
 /** The checks that find a signer without one of its protections. */
 public final class SignerChecks {
-  private static final Set<String> IDS =
+  static final Set<String> IDS =
       Set.of(
           "handover-attribute-shared",
           "handover-margin-too-short",
+          "signer-needs-virtual-watchdog",
           "signer-without-handover",
           "signer-without-key-check",
           "signer-without-data-directory",
@@ -24,13 +25,5 @@ public final class SignerChecks {
   /** Whether a finding is one of theirs. Unlike other dangers, these reject a migration too. */
   public static boolean haveFound(Finding finding) {
     return IDS.contains(finding.check());
-  }
-
-  /** Whether a problem repeats a finding of theirs that the configuration suppresses. */
-  public static boolean isSuppressed(
-      ClusterProblem problem, Configuration configuration, Instant now) {
-    return IDS.contains(problem.id())
-        && Suppression.allOf(configuration, now).stream()
-            .anyMatch(suppression -> suppression.covers(problem.id(), problem.subject()));
   }
 }

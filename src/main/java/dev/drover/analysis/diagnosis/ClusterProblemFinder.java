@@ -11,7 +11,7 @@ import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.Remedy;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.Instability;
-import dev.drover.verification.SignerChecks;
+import dev.drover.verification.RepeatedFindings;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +76,7 @@ public final class ClusterProblemFinder {
   private static List<ClusterProblem> findOfExaminations(ClusterObservation observation) {
     Configuration configuration = observation.state().configuration();
     return observation.decision().assessment().examinations().problems().stream()
-        .filter(each -> !SignerChecks.isSuppressed(each, configuration, observation.now()))
+        .filter(each -> !RepeatedFindings.isSuppressed(each, configuration, observation.now()))
         .toList();
   }
 

@@ -13,7 +13,7 @@ import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.ProblemText;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.signer.SignerSetups;
-import dev.drover.verification.SignerChecks;
+import dev.drover.verification.RepeatedFindings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -52,7 +52,7 @@ final class ConcludedProblems {
             .toList();
     problems =
         observation.problemRules().apply(facts).stream()
-            .filter(each -> !SignerChecks.isSuppressed(each, configuration, observation.now()))
+            .filter(each -> !RepeatedFindings.isSuppressed(each, configuration, observation.now()))
             .sorted(Comparator.comparing(ClusterProblem::cause))
             .toList();
   }

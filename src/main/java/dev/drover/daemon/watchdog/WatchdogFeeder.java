@@ -116,8 +116,14 @@ public final class WatchdogFeeder implements AutoCloseable {
               () -> checkExpiry(current.lease),
               timer,
               daemonLogger::warn);
-      daemonLogger.log(
-          "watchdog `%s`: armed (resets this machine if Drover fails)".formatted(current.file));
+      if (maxResetTimeMs() > 0) {
+        daemonLogger.log(
+            "watchdog `%s`: armed (resets this machine if Drover fails)".formatted(current.file));
+      } else {
+        daemonLogger.warn(
+            "watchdog `%s`: armed, but cannot fence this machine (its timeout is unknown, it has no action, or its driver needs `nowayout=1`)"
+                .formatted(current.file));
+      }
     } catch (WatchdogUnavailableException e) {
       throw new IOException(e.getMessage(), e);
     }

@@ -81,12 +81,20 @@ public record ContainerClient(
     }
   }
 
+  /** Any new container of {@code compose run}. It may be that of another program. */
+  public record OneOff() implements Selector {
+    @Override
+    public boolean matches(Container container, Instant since) {
+      return container.isOneOff() && !container.created().isBefore(since);
+    }
+  }
+
   public boolean canAskEngine() {
     return !engine.isEmpty();
   }
 
   /** Checks whether the selected containers are certainly those of this client. */
   public boolean isIdentified() {
-    return !(selector instanceof Unnamed);
+    return selector instanceof Named || selector instanceof Project;
   }
 }

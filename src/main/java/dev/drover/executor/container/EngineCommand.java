@@ -118,17 +118,22 @@ final class EngineCommand {
         .toList();
   }
 
-  /** Returns the shortest command that waits for the same container, for each such container. */
+  /**
+   * Returns the shortest command that waits for the same container, for each such container. There
+   * is none for a project or another engine, because asking about these needs the client's arguments.
+   */
   List<String> summarize() {
+    if (engine.size() > 1) {
+      return List.of();
+    }
     String program = words.get(0).replaceFirst("(.*/)?(\\w+)(-compose)?", "$2");
     return toClients().stream()
-        .filter(client -> !client.isDetached())
+        .filter(client -> !client.isDetached() && !(client.selector() instanceof Project))
         .map(client ->
             program + summarizeArguments(client.selector(), client.forwardsSignals() ? "" : " -t"))
         .toList();
   }
 
-  /** Listing a project needs its directory and variables, so any new container may belong to it. */
   private String summarizeArguments(Selector selector, String options) {
     if (selector instanceof Named named) {
       return " run" + options + " --name=" + named.name();

@@ -1,5 +1,7 @@
 package dev.drover.executor.container;
 
+import dev.drover.executor.container.ContainerClient.OneOff;
+import dev.drover.executor.container.ContainerClient.Unnamed;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,11 @@ public final class RunningClients {
 
   /** Returns the clients that a summary stands for. */
   public static List<ContainerClient> read(String summary) {
-    return ClientFinder.find(List.of(), List.of(summary.split(" ", -1)), Map.of());
+    return ClientFinder.find(List.of(), List.of(summary.split(" ", -1)), Map.of()).stream()
+        .map(client ->
+            client.selector().equals(new Unnamed(List.of()))
+                ? new ContainerClient(client.engine(), new OneOff(), false, client.forwardsSignals())
+                : client)
+        .toList();
   }
 }

@@ -80,7 +80,7 @@ final class DrbdExaminer {
       missing.add("the handler `fence-peer`");
     }
     // With a quorum of its own, DRBD 9 refuses such a promotion itself.
-    return missing.isEmpty() || !options.getOrDefault("quorum", "off").equals("off")
+    return missing.isEmpty() || !options.getOrDefault("quorum", "off").matches("off|1")
         ? ExaminationResult.PASSED
         : ExaminationResult.ofNotices(
             List.of(

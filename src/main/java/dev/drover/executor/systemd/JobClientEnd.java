@@ -81,4 +81,9 @@ enum JobClientEnd {
       case UNEXPLAINED -> true;
     };
   }
+
+  /** As {@link #needsAnswer}, for a script, whose own end says little about that of its clients. */
+  boolean needsAnswerOfScript() {
+    return (this == ASKED || this == UNEXPLAINED) && ContainerProcesses.exist("docker");
+  }
 }

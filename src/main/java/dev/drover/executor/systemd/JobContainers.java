@@ -122,9 +122,15 @@ final class JobContainers {
   }
 
   private boolean needsAnswer() {
-    boolean hasSurvivor = files.readNote(job.name(), SURVIVOR_NOTE).isPresent();
-    return hasSurvivor
-        || (clientEnd.needsAnswer() && !operation.isWaived(StopWaiver.UNCONFIRMED_STOP));
+    boolean isSuspected =
+        job.observedClients().isEmpty() ? clientEnd.needsAnswer() : clientEnd.needsAnswerOfScript();
+    return hasSurvivor(files, job.name())
+        || (isSuspected && !operation.isWaived(StopWaiver.UNCONFIRMED_STOP));
+  }
+
+  /** Checks whether the last answer of an engine has shown an active container of a job. */
+  static boolean hasSurvivor(UnitDropIns files, String job) {
+    return files.readNote(job, SURVIVOR_NOTE).isPresent();
   }
 
   private Optional<Remains> judge(List<Leftover> active, @Nullable Throwable cause) {

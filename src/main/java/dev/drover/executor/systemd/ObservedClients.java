@@ -12,25 +12,30 @@ import java.util.stream.Stream;
 final class ObservedClients {
   private static final String FILE_NAME = "drover-observed-clients";
 
-  /** A script may give the container of each run another name. The latest ones are kept. */
   private static final int MAX_CLIENTS = 20;
 
   private ObservedClients() {}
 
-  /** Adds the clients that run now, and returns all whose containers may remain. */
+  /** Returns the clients that ran when the job was last seen at work, or have run since. */
   static List<ContainerClient> update(UnitDropIns files, ServiceState job) {
     if (JobContainers.areVisibleIn(job) || !UnitContainers.clientsOf(job).isEmpty()) {
       return List.of();
     }
     String name = job.status().name;
+    List<String> known = files.readNote(name, FILE_NAME).orElse("").lines().toList();
     List<String> running =
         RunningClients.summarize(job.processes().stream().map(each -> each.commandLine).toList());
+    // A client that has ended while its script goes on has seen the end of its container.
+    boolean goesOn =
+        job.status().activeState.matches("activ.*")
+            && !job.processes().isEmpty()
+            && !JobContainers.hasSurvivor(files, name);
     List<String> all =
-        Stream.concat(running.stream(), files.readNote(name, FILE_NAME).orElse("").lines())
+        Stream.concat(running.stream(), goesOn ? Stream.empty() : known.stream())
             .distinct()
             .limit(MAX_CLIENTS)
             .toList();
-    if (!running.isEmpty()) {
+    if (!all.equals(known)) {
       files.writeNote(name, FILE_NAME, String.join("\n", all));
     }
     return all.stream().flatMap(summary -> RunningClients.read(summary).stream()).toList();

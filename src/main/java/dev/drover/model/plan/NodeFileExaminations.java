@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +23,9 @@ import java.util.stream.Stream;
 public final class NodeFileExaminations {
   /** Keeps the examinations for a check apart from the recurring ones, which may be running. */
   private static final String FOR_CHECK = "check";
+
+  private static final Set<String> DISK_PARAMETERS =
+      Set.of("device", "directory", "drbd_resource", "drbdconf");
 
   private final Configuration configuration;
 
@@ -73,7 +77,9 @@ public final class NodeFileExaminations {
     if (agent.standard().equals("ocf") && configured.has(AgentTrait.DRBD)) {
       kinds.add(ExaminationKind.DRBD);
     }
-    Map<String, String> needed = agent.mayBeUnit() ? Map.of() : parameters;
+    // With other parameters, a change of these would make a known danger look new.
+    Map<String, String> needed = new TreeMap<>(parameters);
+    needed.keySet().removeIf(key -> !agent.isComposeProject() && !DISK_PARAMETERS.contains(key));
     return kinds.stream()
         .map(kind -> new ExaminationSubject(kind, primitive, name))
         .map(subject -> new Examination(subject, agent, needed, Map.of()))

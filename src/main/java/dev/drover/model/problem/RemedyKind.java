@@ -157,7 +157,7 @@ public enum RemedyKind {
   TIE_TO_PROMOTED(
       "nothing ties %1$s to the promoted instance of %2$s, so colocate them",
       "drover constraint colocation add %1$s with Promoted %2$s"),
-  CONFIGURE_WATCHDOG("set watchdog in its site file", ""),
+  CONFIGURE_WATCHDOG("set watchdog in its site file; if it is set, see the daemon's log", ""),
   LIMIT_FAILURES("", "drover resource meta %1$s migration-threshold=3 failure-timeout=%2$s"),
   PREFER_HEALTHY_NODES(
       "",

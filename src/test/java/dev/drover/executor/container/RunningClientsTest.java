@@ -17,11 +17,10 @@ class RunningClientsTest {
       textBlock =
           """
           docker run --rm -e "PASSWORD=a b" --name report image | docker run --name=report
-          /tmp/other/docker --config /tmp/other run -t --name a image | docker run -t --name=a
+          /tmp/other/docker run -t --name a image | docker run -t --name=a
           podman run --rm -e TOKEN=secret example.org/report:1 --all | podman run example.org/report:1
           docker start -a report | docker run --name=report
           /usr/bin/python3 /usr/bin/docker-compose run --rm reporter | docker compose run
-          docker compose -f jobs.yaml up | docker compose run
           """)
   void summaryHasOnlyWhatSelectsTheContainer(String commandLine, String summary) {
     assertThat(RunningClients.summarize(List.of(commandLine))).containsExactly(summary);
@@ -29,9 +28,16 @@ class RunningClientsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"", "sleep 5", "docker pull image", "docker run -d image", "docker logs -f db"})
+      strings = {"", "sleep 5", "docker pull image", "docker run -d image", "docker logs -f db", "docker compose up", "docker -H tcp://192.0.2.1 run --name a image"})
   void otherProcessesAreNoClients(String commandLine) {
     assertThat(RunningClients.summarize(List.of(commandLine))).isEmpty();
+  }
+
+  @Test
+  void unnamedClientOfComposeSelectsOnlyOneOffContainers() {
+    assertThat(RunningClients.read("docker compose run"))
+        .map(ContainerClient::selector)
+        .containsExactly(new ContainerClient.OneOff());
   }
 
   @Test

@@ -23,7 +23,7 @@ class FstabExaminerTest {
   private ExaminationResult examine(String entry, String device) throws IOException {
     Path table = Files.writeString(folder.resolve("fstab"), "proc /proc proc defaults\n" + entry);
     try (LocalProgramRunner runner = new LocalProgramRunner(ProcessLimits.defaults(1))) {
-      return new FstabExaminer(runner, table)
+      return new FstabExaminer(runner, table, folder)
           .examine(Map.of("device", device, "directory", "/srv/data"));
     }
   }
@@ -55,6 +55,16 @@ class FstabExaminerTest {
       })
   void otherEntriesPass(String entry) throws IOException {
     assertThat(examine(entry, "/dev/sdz1")).isEqualTo(ExaminationResult.PASSED);
+  }
+
+  @Test
+  void deviceIsRecognizedUnderAnotherName() throws IOException {
+    Path device = Files.createFile(folder.resolve("sdz1"));
+    Files.createSymbolicLink(
+        Files.createDirectories(folder.resolve("disk/by-uuid")).resolve("ab12"), device);
+
+    assertThat(examine("UUID=ab12 /mnt ext4 defaults 0 2", device.toString()).defects()).hasSize(1);
+    assertThat(examine("UUID=cd34 /mnt ext4 defaults 0 2", device.toString()).defects()).isEmpty();
   }
 
   @Test

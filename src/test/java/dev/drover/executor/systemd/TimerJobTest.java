@@ -296,6 +296,19 @@ class TimerJobTest {
   }
 
   @Test
+  void clientThatHasEndedBeforeItsScriptIsForgotten() throws Exception {
+    startWithContainerOfScript("oneshot");
+    assertThat(monitor()).isEqualTo(OK);
+    // The script goes on, and the container of that name now belongs to something else.
+    inside("pkill", "--signal=KILL", "--full", "engine%d/docker run".formatted(units));
+    awaitInside("test -e /run/%s.continued".formatted(job));
+    variables.put(TimerVariables.INTERRUPTS_JOB, "true");
+
+    assertThat(run(Task.STOP).exitCode()).isEqualTo(OcfExitCode.OK);
+    assertThat(engine.runsContainer()).isTrue();
+  }
+
+  @Test
   void killedClientNeedsTheAnswerOfItsEngine() throws Exception {
     startWithRunningContainer("ExecStart=DOCKER run --rm --name report image");
     systemctl("stop", timer, job);
@@ -355,7 +368,7 @@ class TimerJobTest {
   private void startWithContainerOfScript(String type) throws Exception {
     String directory = engine.install().replace("/docker", "");
     Files.writeString(
-        fileOfJob("sh"), "name=report\ndocker run --rm --name $name image --visible\necho done\n");
+        fileOfJob("sh"), "name=report\ndocker run --rm --name $name image --visible\ntouch /run/%s.continued\nsleep 999\n".formatted(job));
     startWithRunningJob(
         "Type=%s\nTimeoutStopSec=200ms\nEnvironment=PATH=%s:/usr/bin:/bin\nExecStart=/bin/sh /run/%s.sh"
             .formatted(type, directory, job));

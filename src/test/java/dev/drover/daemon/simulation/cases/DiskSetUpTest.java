@@ -29,11 +29,11 @@ class DiskSetUpTest {
       delimiter = '|',
       textBlock =
           """
-          FSTAB | ocf:heartbeat:Filesystem | device: /dev/sdb1, directory: /srv, fstype: ext4 | can be mounted at boot
-          DRBD | ocf:linbit:drbd | drbd_resource: r0 | can be promoted although
+          FSTAB | disk-mounted-at-boot | ocf:heartbeat:Filesystem | device: /dev/sdb1, directory: /srv, fstype: ext4 | can be mounted at boot
+          DRBD | drbd-without-fencing | ocf:linbit:drbd | drbd_resource: r0 | can be promoted although
           """)
   void newDiskIsRejectedAndAStoredOneIsAProblem(
-      ExaminationKind kind, String agent, String parameters, String problem) throws InputException {
+      ExaminationKind kind, String id, String agent, String parameters, String problem) throws InputException {
     String disk =
         "  - {primitive: data, agent: '%s', parameters: {%s}}\n".formatted(agent, parameters);
     String withDisk = STARTER.text().replace("resources:\n", "resources:\n" + disk);
@@ -49,6 +49,12 @@ class DiskSetUpTest {
       pair.apply(withDisk);
       pair.cluster.runFor(Duration.ofMinutes(1));
       assertThat(pair.status()).contains("data on " + pair.backup + " " + problem, FOUND);
+      String changed = withDisk.replace(parameters, parameters + ", options: noatime");
+      assertThat(preview(pair, changed).succeeded()).isTrue();
+
+      String suppression = "options: {x-suppress-%s: It is another disk.}, ".formatted(id);
+      pair.apply(withDisk.replace("primitive: data, ", "primitive: data, " + suppression));
+      assertThat(pair.status()).doesNotContain(FOUND);
     }
   }
 }
