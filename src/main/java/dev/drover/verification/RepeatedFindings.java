@@ -7,7 +7,8 @@ import java.util.Set;
 
 /** The findings that the status repeats as problems of the same id. */
 public final class RepeatedFindings {
-  private static final Set<String> OF_DISKS = Set.of("disk-mounted-at-boot", "drbd-without-fencing");
+  private static final Set<String> OF_DISKS =
+      Set.of("disk-mounted-at-boot", "drbd-without-fencing");
 
   private RepeatedFindings() {}
 

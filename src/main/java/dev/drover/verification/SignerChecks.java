@@ -1,9 +1,6 @@
 package dev.drover.verification;
 
-import dev.drover.model.config.Configuration;
-import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.fact.Finding;
-import java.time.Instant;
 import java.util.Set;
 
 /** The checks that find a signer without one of its protections. */

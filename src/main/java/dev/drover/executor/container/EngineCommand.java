@@ -120,7 +120,8 @@ final class EngineCommand {
 
   /**
    * Returns the shortest command that waits for the same container, for each such container. There
-   * is none for a project or another engine, because asking about these needs the client's arguments.
+   * is none for a project or another engine, because asking about these needs the client's
+   * arguments.
    */
   List<String> summarize() {
     if (engine.size() > 1) {

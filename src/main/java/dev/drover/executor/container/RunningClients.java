@@ -45,7 +45,8 @@ public final class RunningClients {
     return ClientFinder.find(List.of(), List.of(summary.split(" ", -1)), Map.of()).stream()
         .map(client ->
             client.selector().equals(new Unnamed(List.of()))
-                ? new ContainerClient(client.engine(), new OneOff(), false, client.forwardsSignals())
+                ? new ContainerClient(
+                    client.engine(), new OneOff(), false, client.forwardsSignals())
                 : client)
         .toList();
   }

@@ -86,8 +86,7 @@ final class FstabExaminer {
   }
 
   private static Entry toEntry(String[] fields) {
-    return new Entry(
-        fields[0], fields[1].replace("\\x20", " "), List.of(fields[2].split(",", -1)));
+    return new Entry(fields[0], fields[1].replace("\\x20", " "), List.of(fields[2].split(",", -1)));
   }
 
   /** Returns the same path for all names of a device. The source of a bind mount is not touched. */
@@ -95,7 +94,9 @@ final class FstabExaminer {
     Matcher tag = TAG.matcher(source);
     Path path =
         tag.matches()
-            ? devices.resolve("disk/by-" + tag.group(1).toLowerCase(Locale.ROOT)).resolve(tag.group(2))
+            ? devices
+                .resolve("disk/by-" + tag.group(1).toLowerCase(Locale.ROOT))
+                .resolve(tag.group(2))
             : Path.of(source);
     try {
       return path.startsWith(devices) ? path.toRealPath() : path;

@@ -125,7 +125,8 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
         case SPACE -> examineSpace(examination);
         case RESTART_POLICY -> examineRestartPolicies(examination);
         case MOUNTS -> mounts.examine(callOf(examination), programs, isRequested);
-        case FSTAB -> new FstabExaminer(programs, FSTAB, Path.of("/dev")).examine(examination.parameters());
+        case FSTAB ->
+            new FstabExaminer(programs, FSTAB, Path.of("/dev")).examine(examination.parameters());
         case DRBD -> new DrbdExaminer(programs).examine(examination.parameters());
         case SECRETS -> examineSecrets(examination.parameters());
         case CHECK -> runCheck(examination, programs);

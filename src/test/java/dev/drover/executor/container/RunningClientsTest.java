@@ -28,7 +28,15 @@ class RunningClientsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"", "sleep 5", "docker pull image", "docker run -d image", "docker logs -f db", "docker compose up", "docker -H tcp://192.0.2.1 run --name a image"})
+      strings = {
+        "",
+        "sleep 5",
+        "docker pull image",
+        "docker run -d image",
+        "docker logs -f db",
+        "docker compose up",
+        "docker -H tcp://192.0.2.1 run --name a image"
+      })
   void otherProcessesAreNoClients(String commandLine) {
     assertThat(RunningClients.summarize(List.of(commandLine))).isEmpty();
   }

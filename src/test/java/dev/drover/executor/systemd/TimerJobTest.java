@@ -368,7 +368,9 @@ class TimerJobTest {
   private void startWithContainerOfScript(String type) throws Exception {
     String directory = engine.install().replace("/docker", "");
     Files.writeString(
-        fileOfJob("sh"), "name=report\ndocker run --rm --name $name image --visible\ntouch /run/%s.continued\nsleep 999\n".formatted(job));
+        fileOfJob("sh"),
+        "name=report\ndocker run --rm --name $name image --visible\ntouch /run/%s.continued\nsleep 999\n"
+            .formatted(job));
     startWithRunningJob(
         "Type=%s\nTimeoutStopSec=200ms\nEnvironment=PATH=%s:/usr/bin:/bin\nExecStart=/bin/sh /run/%s.sh"
             .formatted(type, directory, job));

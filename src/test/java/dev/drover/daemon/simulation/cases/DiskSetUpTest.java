@@ -33,7 +33,8 @@ class DiskSetUpTest {
           DRBD | drbd-without-fencing | ocf:linbit:drbd | drbd_resource: r0 | can be promoted although
           """)
   void newDiskIsRejectedAndAStoredOneIsAProblem(
-      ExaminationKind kind, String id, String agent, String parameters, String problem) throws InputException {
+      ExaminationKind kind, String id, String agent, String parameters, String problem)
+      throws InputException {
     String disk =
         "  - {primitive: data, agent: '%s', parameters: {%s}}\n".formatted(agent, parameters);
     String withDisk = STARTER.text().replace("resources:\n", "resources:\n" + disk);
