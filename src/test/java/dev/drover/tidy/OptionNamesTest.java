@@ -30,6 +30,8 @@ class OptionNamesTest {
           "fencing/device/",
           "simulator/reader/",
           "model/config/",
+          // reads the keys of a check, of which one has the name of an operation's option
+          "model/CheckOptions.java",
           "model/guard/",
           "model/signer/",
           // says which settings nothing reads

@@ -152,7 +152,7 @@ final class JobContainers {
     return Optional.of(new Remains(reason, active));
   }
 
-  /** A detached container is meant to outlast the run, so it is not part of it. */
+  /** A detached container should outlast the run, so it is not part of it. */
   private static List<ContainerClient> findClients(
       ServiceState service, Map<String, String> variables, boolean areVariablesComplete) {
     List<ContainerClient> clients = new ArrayList<>();
