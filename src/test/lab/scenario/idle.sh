@@ -1,5 +1,5 @@
 # Nothing happens. The result has what the daemons of the active node cost meanwhile, without their agents, and the time of `show`.
-expect=nothing timeout=1 fenceable=''
+expect=steady timeout=1 fenceable=''
 MEASURED_SECONDS=120
 
 read_daemons() {
