@@ -932,7 +932,7 @@ class BuiltInChecksTest {
                   "disk-mounted-at-boot",
                   "web",
                   new MountedAtBoot("web", "b", "/etc/fstab mounts /dev/sdb1 at /srv"))
-              .butNot(),
+              .unless("{locate: site, on: b, score: -INFINITY}"),
           reports(
                   "drbd-without-fencing",
                   "web",

@@ -55,7 +55,8 @@ final class FstabExaminer {
                 .replaceFirst("^(-L|--label)[ =]*", "LABEL="));
     Path directory = Path.of(parameters.getOrDefault("directory", ""));
     ProgramResult result = listEntries();
-    if (result.endKind() != ProgramResult.EndKind.EXITED) {
+    // The program exits with 1 for a table without entries.
+    if (result.endKind() != ProgramResult.EndKind.EXITED || result.exitCode() > 1) {
       return ExaminationResult.assumed("`findmnt` gives no answer");
     }
     return ExaminationResult.ofNotices(

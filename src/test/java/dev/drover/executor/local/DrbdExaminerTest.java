@@ -2,6 +2,8 @@ package dev.drover.executor.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.executor.process.LocalProgramRunner;
+import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
@@ -54,7 +56,10 @@ class DrbdExaminerTest {
 
   @Test
   void nodeWithoutDrbdPasses() {
-    assertThat(examine(127, "", "r0")).isEqualTo(ExaminationResult.PASSED);
+    try (LocalProgramRunner runner = new LocalProgramRunner(ProcessLimits.defaults(1))) {
+      assertThat(new DrbdExaminer(new NothingInstalled(runner)).examine(Map.of()))
+          .isEqualTo(ExaminationResult.PASSED);
+    }
   }
 
   @Test

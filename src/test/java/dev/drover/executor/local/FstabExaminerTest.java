@@ -68,6 +68,14 @@ class FstabExaminerTest {
   }
 
   @Test
+  void tableDoesNotPassWithoutTheProgram() {
+    try (LocalProgramRunner runner = new LocalProgramRunner(ProcessLimits.defaults(1))) {
+      var examiner = new FstabExaminer(new NothingInstalled(runner), folder, folder);
+      assertThat(examiner.examine(Map.of()).assumption()).contains("findmnt");
+    }
+  }
+
+  @Test
   void entryWithoutOptionsIsMountedAtBoot() throws IOException {
     assertThat(examine("/dev/sdz1 /srv/data ext4", "/dev/sdz1").defects()).hasSize(1);
   }
