@@ -9,6 +9,7 @@ import dev.drover.levels.TestLevel;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.TestPlanners;
@@ -61,7 +62,9 @@ class SimulationMatchesClusterTest {
             .replace("priority-fencing-delay: 15s", "priority-fencing-delay: 1s");
     List<StepReport> steps = simulate(text);
     try (TestCluster cluster =
-        new TestCluster(folder, "pcmk1", "pcmk2").withSimulatedAgents(fakeAgents)) {
+        new TestCluster(folder, "pcmk1", "pcmk2")
+            .withSlowFailureDetection()
+            .withSimulatedAgents(fakeAgents)) {
       cluster.start("pcmk1", "pcmk2").applyConfiguration(text);
       compare(cluster, steps.get(0));
       fakeAgents.stopService("peerservice", "pcmk1");
@@ -96,7 +99,8 @@ class SimulationMatchesClusterTest {
   private static void setStandby(TestCluster cluster, Map<String, String> value) throws Exception {
     Map<String, String> arguments = new TreeMap<>(value);
     arguments.putAll(Map.of("kind", "NODE_ATTRIBUTE", "subject", "pcmk1", "name", "standby"));
-    assertEquals(0, cluster.sendCommand("amend", arguments).exitCode());
+    CommandResponse response = cluster.sendCommand("amend", arguments);
+    assertEquals(0, response.exitCode(), () -> response.text() + "\n" + cluster.log());
   }
 
   private static List<String> fencedNodes(List<StepReport> steps) {

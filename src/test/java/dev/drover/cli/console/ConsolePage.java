@@ -46,38 +46,46 @@ public final class ConsolePage implements AutoCloseable {
 
   /** Waits until a visible element contains a text, and returns all its text. */
   public String waitFor(String selector, String text) throws IOException {
-    return browser.evaluate(
-        """
-        new Promise((resolve, reject) => {
-          const end = Date.now() + %d;
-          const check = () => {
-            const found = %s;
-            if (found) {
-              resolve(found.innerText);
-            } else if (Date.now() > end) {
-              reject(new Error(`waited for ${%s} in: ${document.body.innerText.slice(0, 4000)}`));
-            } else {
-              setTimeout(check, 25);
-            }
-          };
-          check();
-        })\
-        """
-            .formatted(TIMEOUT_MS, find(selector, text), new TextNode(text)));
+    return browser.evaluate(awaitElement(selector, text) + ".then((found) => found.innerText)");
   }
 
   /** Waits for an element with a text, and clicks it with the mouse. */
   public void click(String selector, String text) throws IOException {
-    waitFor(selector, text);
-    browser.clickElement(find(selector, text));
+    browser.clickElement(awaitEnabled(selector, text));
   }
 
   /** Clicks like {@link #click}, and runs a script while the mouse button is down. */
   void clickDuring(String script, String selector, String text) throws IOException {
-    waitFor(selector, text);
-    JsonNode point = browser.pressMouseOn(find(selector, text));
+    JsonNode point = browser.pressMouseOn(awaitEnabled(selector, text));
     browser.evaluate(script);
     browser.releaseMouse(point);
+  }
+
+  /** The console disables its operations while the status is stale, as on a busy machine. */
+  private static String awaitEnabled(String selector, String text) {
+    return awaitElement(":is(%s):not(:disabled)".formatted(selector), text);
+  }
+
+  /** Returns a script for the promise of a visible element that contains a text. */
+  private static String awaitElement(String selector, String text) {
+    return """
+    new Promise((resolve, reject) => {
+      const end = Date.now() + %d;
+      const text = %s;
+      const check = () => {
+        const found = [...document.querySelectorAll(%s)].find((each) => each.checkVisibility() && each.innerText.includes(text));
+        if (found) {
+          resolve(found);
+        } else if (Date.now() > end) {
+          reject(new Error(`waited for ${text} in: ${document.body.innerText.slice(0, 4000)}`));
+        } else {
+          setTimeout(check, 25);
+        }
+      };
+      check();
+    })\
+    """
+        .formatted(TIMEOUT_MS, new TextNode(text), new TextNode(selector));
   }
 
   /** Returns how many elements lie wholly within the window, and are not covered by another one. */
@@ -100,11 +108,6 @@ public final class ConsolePage implements AutoCloseable {
         "{ const field = document.querySelector('%s'); field.focus(); field.select(); }"
             .formatted(selector));
     browser.call("Input.insertText", Map.of("text", text));
-  }
-
-  private static String find(String selector, String text) {
-    return "[...document.querySelectorAll(%s)].find((each) => each.checkVisibility() && each.innerText.includes(%s))"
-        .formatted(new TextNode(selector), new TextNode(text));
   }
 
   /** Saves the page in light and dark colours, and on a narrow screen. */

@@ -67,6 +67,12 @@ class OverviewPageTest extends FiveServiceCluster {
     page.waitFor("#freshness", "Live");
   }
 
+  /** Waits for the explanation, because the simulated daemons send no status meanwhile. */
+  private void inspect(String selector, String name) throws IOException {
+    page.click(selector, name);
+    page.waitFor("#why[aria-busy=false] .sentence", name);
+  }
+
   @Test
   void failoverShowsEveryServiceAndTheWorstProblemWithoutScrolling() throws Exception {
     open("ann", "overview");
@@ -122,7 +128,7 @@ class OverviewPageTest extends FiveServiceCluster {
   @Test
   void standbyOfTheLastNodeSaysFirstThatEveryServiceStops() throws Exception {
     open("ann", "overview");
-    page.click(ROWS, "mail");
+    inspect(ROWS, "mail");
     page.click("#operations button", "Disable");
     assertThat(page.waitFor("#preview", "drover resource disable mail" + SITE_OPTION))
         .startsWith("mail would stop");
@@ -130,7 +136,7 @@ class OverviewPageTest extends FiveServiceCluster {
 
     run("node standby node2 --wait=1min");
     page.waitFor("#nodes .badge", "standby");
-    page.click("#nodes h3 button", "node1");
+    inspect("#nodes h3 button", "node1");
     page.clickDuring(
         "import('./inspector.js').then((view) => view.updateInspector())",
         "#operations button",
@@ -138,17 +144,17 @@ class OverviewPageTest extends FiveServiceCluster {
     assertThat(page.waitFor("#preview", "drover node standby node1"))
         .startsWith("Every service would stop: shop, database, mail, queue and wiki.");
     page.screenshot("last-standby");
-    page.click("#confirm:enabled", "");
+    page.click("#confirm", "");
     assertThat(page.waitFor("#outcome", "node1 is in standby.")).doesNotContain("index");
   }
 
   @Test
   void outcomeOfASwitchoverAppearsInEveryViewAndPage() throws Exception {
     open("ann", "overview");
-    page.click(ROWS, "mail");
+    inspect(ROWS, "mail");
     page.click("#operations button", "Switch over");
     page.waitFor("#preview", "drover resource switchover mail node2");
-    page.click("#confirm:enabled", "");
+    page.click("#confirm", "");
     page.waitFor("#outcome", "In progress");
     page.click("nav a", "Events");
     page.click("#outcome button", "Dismiss");

@@ -95,7 +95,7 @@ class ConsoleIT {
     assertThat(page.waitFor("#preview", "drover resource switchover validator node2"))
         .contains("Move validator ( node1 -> node2 )");
     page.screenshot("switchover-preview");
-    page.click("#confirm:enabled", "");
+    page.click("#confirm", "");
     page.waitFor("#outcome", "is watched");
     page.click("nav a", "Events");
     demo.type("stop-service validator");
@@ -139,7 +139,7 @@ class ConsoleIT {
     waitForValidatorOn("node1", page);
     page.screenshot("preview-changed");
 
-    page.click("#confirm:enabled", "");
+    page.click("#confirm", "");
     page.waitFor("#outcome", "Move validator");
     waitForValidatorOn("node2", page);
     page.screenshot("moved");

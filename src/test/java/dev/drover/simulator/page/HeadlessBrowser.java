@@ -136,7 +136,7 @@ public final class HeadlessBrowser implements AutoCloseable {
     clickElement("document.querySelector(%s)".formatted(JSON.writeValueAsString(selector)));
   }
 
-  /** Clicks the middle of the element that a JavaScript expression returns. */
+  /** Clicks the middle of the element that a JavaScript expression returns or promises. */
   public void clickElement(String expression) throws IOException {
     releaseMouse(pressMouseOn(expression));
   }
@@ -147,8 +147,8 @@ public final class HeadlessBrowser implements AutoCloseable {
         JSON.readTree(
             evaluate(
                 """
-                (() => {
-                  const element = %s;
+                (async () => {
+                  const element = await %s;
                   element.scrollIntoView({block: 'center', inline: 'center'});
                   const box = element.getBoundingClientRect();
                   return JSON.stringify({x: box.x + box.width / 2, y: box.y + box.height / 2});
