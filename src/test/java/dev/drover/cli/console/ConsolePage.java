@@ -102,11 +102,10 @@ public final class ConsolePage implements AutoCloseable {
                 .formatted(new TextNode(selector))));
   }
 
-  /** Types into a field, and replaces its text. */
+  /** Waits for a field, and replaces its text by typing. */
   public void type(String selector, String text) throws IOException {
     browser.evaluate(
-        "{ const field = document.querySelector('%s'); field.focus(); field.select(); }"
-            .formatted(selector));
+        awaitEnabled(selector, "") + ".then((field) => { field.focus(); field.select(); })");
     browser.call("Input.insertText", Map.of("text", text));
   }
 
