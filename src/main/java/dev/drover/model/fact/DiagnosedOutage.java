@@ -10,8 +10,6 @@ import dev.drover.model.contract.Stage;
  * @param root the outermost resource that contains it
  * @param position its place in the order of all primitives
  * @param reason the reason, as a clause
- * @param mayStillRun whether it may run on a node that is lost, and is not fenced
  */
 @InternalFact(from = Stage.DIAGNOSE)
-public record DiagnosedOutage(
-    String name, String root, int position, String reason, boolean mayStillRun) {}
+public record DiagnosedOutage(String name, String root, int position, String reason) {}

@@ -92,6 +92,11 @@ class EditedCopyTest {
         .containsOnlyKeys("policy.yaml");
   }
 
+  @Test
+  void copyOfTheLastReleaseRunsWithoutConversion() {
+    assertPasses(ReleasedRules.folder("0.7.0"), "validator/failover.yaml");
+  }
+
   /** Unlike its successors, this rule also selects results whose parameters have not changed. */
   @Test
   void editedComparisonLeavesUnchangedServicesAlone(@TempDir Path folder) throws IOException {
