@@ -86,6 +86,8 @@ class OrdinaryDaysTest {
         "no-lagging-backup:power-loss-backup+14+lost-database-active",
         // So does the end of a maintenance.
         "no-lagging-backup:maintenance-active+3+hang-active",
+        // The startup time doubles after a start in which the check never passed.
+        "quick-start:lost-database-active+48+lost-database-active",
         // The peer loses its database while the citizen is stopped after failures.
         "no-lagging-backup:bystander-cannot-start+48+lost-database-active",
         "no-lagging-backup:bystander-crashes-twice+24+lost-database-active",

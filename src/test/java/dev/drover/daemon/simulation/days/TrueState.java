@@ -46,6 +46,11 @@ final class TrueState {
 
     long lastHealthyMillis;
 
+    /** How many runs in a row have ended without a healthy moment. */
+    int sickRuns;
+
+    boolean wasStopping;
+
     /** Whether it may have lacked its vote when it last had power. */
     boolean lackedVoteWhileOn;
 
@@ -99,6 +104,7 @@ final class TrueState {
         lastSigner = null;
       }
       State main = machine.services.state(service.main());
+      observeStop(past, main == State.STOPPING);
       // A quick start may fall between two observations, but not together with its stop.
       boolean isRestarting = main == State.STOPPING || main == State.STARTING;
       if (!machine.isRunning()
@@ -138,6 +144,13 @@ final class TrueState {
     return machine != lastHost
         && runsService(lastHost)
         && (hasNetwork(lastHost) || !hasNetwork(machine));
+  }
+
+  private static void observeStop(Past past, boolean isStopping) {
+    if (isStopping && !past.wasStopping) {
+      past.sickRuns = past.lastHealthyMillis <= past.lastStartMillis ? past.sickRuns + 1 : 0;
+    }
+    past.wasStopping = isStopping;
   }
 
   private void observeVote(SimulatedMachine machine, Past past) {
@@ -323,14 +336,15 @@ final class TrueState {
 
   /**
    * Whether the service is sick, and has been so since about its start, that of its daemon, or the
-   * end of its machine's maintenance.
+   * end of its machine's maintenance. The default time doubles after each run that was all sick.
    */
   boolean isSickDuringStartup(SimulatedMachine machine, CheckConfig check) {
     Past past = pasts.get(machine);
     long interval = check.interval().toMillis();
+    long startup = check.startup().toMillis() << (check.statesStartup() ? 0 : past.sickRuns);
     return isSick(machine)
         && past.lastHealthyMillis < past.lastStartMillis + 2 * interval
-        && now() < past.lastStartMillis + check.startup().toMillis() + check.failures() * interval;
+        && now() < past.lastStartMillis + startup + check.failures() * interval;
   }
 
   /** Returns the machine on which the service is in a slow start; null if there is none. */
