@@ -10,6 +10,7 @@ adapted quick-start.md >"$LAB_RUN/quick-start.md"
 "$LAB/bin/follow-page" "$LAB_RUN/quick-start.md"
 
 # The validator replaces that service. `config init` overwrites neither its files nor the passwords.
+drover_on "${LAB_NODE_PREFIX}1" resource delete service --wait
 in_node "${LAB_NODE_PREFIX}1" rm /root/cluster.yaml /root/cluster.feature
 # The lab's clients have no keys.
 adapted validator.md | sed -E 's/ --ask-passwords//; s/--validator-address \S+/--remote-signer/; s/--follower-key-file \S+//
