@@ -131,10 +131,14 @@ def idle_memory(rounds, scenario, comparison):
 
 def postgresql_pair(results: Results) -> str:
     """Takes the PostgreSQL starter's pair and Patroni through the same steps, each in one cluster."""
-    steps = ["switchover", "kill"] * results.runs + ["off", "return"] * results.runs
+    steps = (["switchover", "kill"] * results.runs + ["off", "return"] * results.runs)[:-1]
 
     def measure(stack: str, name: str) -> list[dict[str, object]]:
-        return list(lab(results, stack, [f"only={':'.join(steps[:-1])}", DATABASE_TIMEOUTS[stack]], "--database", name, "--runs", 1))
+        # Drover promotes no standby that has not become eligible yet.
+        wait = "ready:" if stack == "drover" else ""
+        only = ":".join(step if step == "return" else wait + step for step in steps)
+        rows = lab(results, stack, [f"only={only}", DATABASE_TIMEOUTS[stack]], "--database", name, "--runs", 1)
+        return [{**row, "database": "postgresql"} for row in rows if row["step"] in steps or row["verdict"] != "ok"]
 
     train_checkout()
     databases = {"drover": "postgresql-pair-alone", "patroni": "postgresql"}
