@@ -34,7 +34,7 @@
          collector and huge pages. A full collection would cost the daemons of tests their leader, so the spaces
          begin large, and System.gc() does nothing. Survivors are copied only twice, which shortens the other pauses.
          `NetworkGuard` loads an agent. -->
-    <argLine>${test.compiler} -XX:ReservedCodeCacheSize=512m -XX:+UseParallelGC -XX:InitialRAMPercentage=25
+    <argLine>${test.compiler} ${test.heap} -XX:ReservedCodeCacheSize=512m -XX:+UseParallelGC
       -XX:MetaspaceSize=2g -XX:+DisableExplicitGC -XX:InitialTenuringThreshold=1 -XX:MaxTenuringThreshold=1
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+EnableDynamicAgentLoading
       -Djdk.attach.allowAttachSelf</argLine>
@@ -44,6 +44,7 @@
     <!-- Minutes of the same code repay the optimizing compiler, if it inlines little. -->
     <test.optimizingCompiler>-XX:FreqInlineSize=70 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=600</test.optimizingCompiler>
     <test.compiler>${test.quickCompiler}</test.compiler>
+    <test.heap>-XX:InitialRAMPercentage=25</test.heap>
     <test.threads>3</test.threads>
     <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
     <test.results>${project.build.directory}/test-results/${maven.build.timestamp}.jsonl</test.results>
@@ -669,6 +670,8 @@
       </activation>
       <properties>
         <test.compiler>${test.optimizingCompiler}</test.compiler>
+        <!-- The recorded scenarios and a search of the slots' model are in the heap at the same time. -->
+        <test.heap>-XX:InitialRAMPercentage=50 -XX:MaxRAMPercentage=50 -XX:+UseCompactObjectHeaders</test.heap>
         <test.threads>2</test.threads>
       </properties>
     </profile>

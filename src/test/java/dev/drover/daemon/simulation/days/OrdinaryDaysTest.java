@@ -53,10 +53,11 @@ class OrdinaryDaysTest {
   void serviceNeverRunsTwiceIsLeftAloneAndRecovers(ShippedCluster cluster) {
     StringWriter output = new StringWriter();
 
+    // This test ends the build, when JUnit's other thread may only be waiting for it.
     int exitCode =
         DaySearch.commandLine()
             .setOut(new PrintWriter(output))
-            .execute("--threads=1", "--cluster=" + Step.word(cluster), "--part=" + SAMPLE);
+            .execute("--threads=2", "--cluster=" + Step.word(cluster), "--part=" + SAMPLE);
 
     assertEquals(0, exitCode, output::toString);
   }
