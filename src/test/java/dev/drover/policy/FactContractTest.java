@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the annotations of the facts with what the scheduler and the rules do. */
-@Tag(TestLevel.LINT)
+@Tag(TestLevel.SWEEPS)
 class FactContractTest {
   private static final Path SCHEDULER = Path.of("src/main/java/dev/drover/scheduler");
   private static final Pattern READ = Pattern.compile("\\b([A-Z]\\w+)\\.class\\b");
