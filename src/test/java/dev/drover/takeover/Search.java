@@ -1,9 +1,9 @@
 package dev.drover.takeover;
 
+import dev.drover.takeover.StateGraph.State;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,16 +24,19 @@ final class Search {
     }
   }
 
-  private final Set<World> seen = new HashSet<>();
-  private final Deque<Trace> open = new ArrayDeque<>();
-  private final Waits waits = new Waits();
+  /** A state whose successors have yet to be visited, and a shortest way to it. */
+  private record OpenState(State state, Trace trace) {}
+
+  private final StateGraph graph = new StateGraph();
+  private final Deque<OpenState> open = new ArrayDeque<>();
+  private int visitedCount;
 
   private Search() {}
 
   static Result run(Design design, Scene scene, Collection<Lineup> lineups, Set<Harm> harms) {
     Search search = new Search();
     for (Lineup lineup : lineups) {
-      Onsets.of(new Setting(design, scene, lineup)).forEach(onset -> search.visit(onset, null));
+      Onsets.of(new Setting(design, scene, lineup)).forEach(onset -> search.follow(onset, null));
     }
     return search.find(List.copyOf(harms));
   }
@@ -42,24 +45,30 @@ final class Search {
     boolean measuresWaits = harms.contains(Harm.NO_TAKEOVER);
     int longestWait = 0;
     while (!open.isEmpty()) {
-      Trace trace = open.removeFirst();
-      World world = trace.end();
-      int wait = measuresWaits && world.outage() == Outage.NONE ? waits.longestFrom(world) : 0;
-      if (wait == Waits.FOREVER || harms.stream().anyMatch(harm -> harm.isIn(world))) {
-        return new Result(seen.size(), trace, wait);
+      OpenState first = open.removeFirst();
+      State state = first.state();
+      World world = state.world();
+      int wait = measuresWaits && world.outage() == Outage.NONE ? state.longestWait() : 0;
+      if (wait == StateGraph.FOREVER || harms.stream().anyMatch(harm -> harm.isIn(world))) {
+        return new Result(visitedCount, first.trace(), wait);
       }
       longestWait = Math.max(longestWait, wait);
       if (!world.isSettled()) {
-        Ticks.after(world).forEach(next -> visit(new Move("", next), trace));
-        Faults.in(world).forEach(move -> visit(move, trace));
+        state.afterTick().forEach(next -> visit(next, "", first.trace()));
+        Faults.in(world).forEach(move -> follow(move, first.trace()));
       }
     }
-    return new Result(seen.size(), null, longestWait);
+    return new Result(visitedCount, null, longestWait);
   }
 
-  private void visit(Move move, @Nullable Trace before) {
-    if (seen.add(move.next())) {
-      open.addLast(new Trace(move, before));
+  private void follow(Move move, @Nullable Trace before) {
+    visit(graph.stateOf(move.next()), move.cause(), before);
+  }
+
+  private void visit(State state, String cause, @Nullable Trace before) {
+    if (state.visit()) {
+      visitedCount++;
+      open.addLast(new OpenState(state, new Trace(new Move(cause, state.world()), before)));
     }
   }
 }
