@@ -10,7 +10,6 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.model.ModelRaft;
 import dev.drover.scheduler.Scheduler;
-import dev.drover.simulator.exploration.DecisionCache;
 import dev.drover.virtual.VirtualTime;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -43,9 +42,6 @@ public final class SimulatedCluster implements AutoCloseable {
       Path.of(System.getProperty("drover.home", ".")).resolve("rules");
   public static final Scheduler SCHEDULER = SchedulerLoader.create(RULES);
 
-  private static final int CACHED_DECISIONS = 300;
-  private static final ThreadLocal<Map<Scheduler, DecisionCache>> DECISION_CACHES =
-      ThreadLocal.withInitial(HashMap::new);
   private static final Pattern INTERNAL_ERROR =
       Pattern.compile(
           "internal error|transition: deadlocked|planning: stopped|did not stop within");
@@ -111,7 +107,7 @@ public final class SimulatedCluster implements AutoCloseable {
             error.setStackTrace(new StackTraceElement[0]); // keeps the trace short and repeatable
             throw error;
           }
-          return loaded.decideWithAgentCalls(state, now);
+          return RecentDecisions.decide(loaded, state, now);
         };
       };
 
@@ -172,16 +168,6 @@ public final class SimulatedCluster implements AutoCloseable {
 
   private boolean lacksSafetyRules() {
     return !UnsafePolicy.disabledStages(setup).isEmpty();
-  }
-
-  /** Shares recent decisions with the other runs on this thread, of which many begin alike. */
-  public void reuseEarlierDecisions() {
-    Map<Scheduler, DecisionCache> caches = DECISION_CACHES.get();
-    caches.keySet().removeIf(rules -> rules != SCHEDULER && rules != scheduler);
-    DecisionCache cache =
-        caches.computeIfAbsent(
-            scheduler, rules -> new DecisionCache(rules::decideWithAgentCalls, CACHED_DECISIONS));
-    ruleLoader = folder -> cache::plan;
   }
 
   /** Ends the run, unless the guarantee depends on safety rules that the setup disables. */

@@ -99,7 +99,6 @@ final class DaemonTrial implements AutoCloseable {
    * @param downtime the longest one that {@code explore} predicts
    */
   FaultOutcome run(List<Fault> faults, Duration downtime) {
-    cluster.reuseEarlierDecisions();
     cluster.powerSwitch.leavesOff = true;
     nodes.forEach(this::adoptAssumptions);
     cluster.boot();

@@ -40,7 +40,6 @@ public final class OrdinaryDay {
 
   /** Boots the cluster, and carries out the steps until it has settled. */
   public void play(List<Step> steps) {
-    cluster.reuseEarlierDecisions();
     cluster.boot();
     cluster.faults.listener = this::stepBegins;
     steps.forEach(cluster.faults::schedule);

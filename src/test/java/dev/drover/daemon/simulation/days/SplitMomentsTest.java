@@ -2,14 +2,12 @@ package dev.drover.daemon.simulation.days;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.SimulatedCluster;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.levels.TestLevel;
 import dev.drover.policy.Sweeps;
-import dev.drover.simulator.exploration.DecisionCache;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,10 +38,6 @@ class SplitMomentsTest {
     SECOND,
     NONE
   }
-
-  /** All runs of a test make the same decisions until their split. */
-  private final TransitionPlanner planner =
-      new DecisionCache(PAIR.file().scheduler()::decideWithAgentCalls, PAIR.file().configuration());
 
   @ParameterizedTest
   @CsvSource({"CLEANUP, NONE, 0", "UPGRADE_ACTIVE, FIRST, 1000", "UPGRADE_ACTIVE, FIRST, -500"})
@@ -91,7 +85,6 @@ class SplitMomentsTest {
   private List<String> findFencedMachines(OrdinaryEvent event, Host host, long moment) {
     Setup setup = Setup.of(6, PAIR.file(), Set.of(Feature.RETRYING_DEVICE, Feature.LATE_DEVICE));
     try (SimulatedCluster cluster = new SimulatedCluster(setup, line -> {})) {
-      cluster.ruleLoader = folder -> planner;
       cluster.boot();
       cluster.setHost(nameOf(host));
       long start = 40_000 + HANDOVER_MILLIS;
