@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.levels.TestLevel;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
@@ -26,14 +25,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests in the scenarios that explanations are true: without a part of the cluster state that an
  * explanation cites, the decision is another one.
  */
-@Tag(TestLevel.SWEEPS)
 class CitedFactsTest {
   private final Scheduler scheduler = SchedulerLoader.create(Path.of("rules"));
 

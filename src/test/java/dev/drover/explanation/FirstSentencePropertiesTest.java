@@ -33,7 +33,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /** Tests that the first sentence about any resource or node is short, and argues in no circle. */
 class FirstSentencePropertiesTest {
   @Test
-  @Tag(TestLevel.SWEEPS)
   void holdAfterEachStepOfTheShippedScenarios() {
     List<String> violations =
         ScenarioRun.all().parallelStream()

@@ -2,7 +2,6 @@ package dev.drover.policy;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.levels.TestLevel;
 import dev.drover.model.plan.Decision;
 import dev.drover.policy.ScenarioRun.RecordedDecision;
 import dev.drover.rules.RuleEngine;
@@ -18,7 +17,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,7 +24,6 @@ import org.junit.jupiter.api.Test;
  * useless. The scenarios of recipes and holds count, because some rules only serve rules of
  * operators.
  */
-@Tag(TestLevel.SWEEPS)
 class EveryRuleMattersTest {
   /** The recorded decisions, each with its rules. */
   private static final Map<RecordedDecision, Set<String>> RULES =

@@ -10,7 +10,6 @@ import static dev.drover.rules.source.StageNames.SCORE;
 import static dev.drover.rules.source.StageNames.VERIFY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.levels.TestLevel;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.contract.InstanceId;
@@ -43,12 +42,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the annotations of the facts with what the scheduler and the rules do. */
-@Tag(TestLevel.SWEEPS)
 class FactContractTest {
   private static final Path SCHEDULER = Path.of("src/main/java/dev/drover/scheduler");
   private static final Pattern READ = Pattern.compile("\\b([A-Z]\\w+)\\.class\\b");

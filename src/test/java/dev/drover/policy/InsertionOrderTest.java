@@ -2,7 +2,6 @@ package dev.drover.policy;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.levels.TestLevel;
 import dev.drover.model.plan.Decision;
 import dev.drover.policy.ScenarioRun.RecordedDecision;
 import dev.drover.rules.TestRuleEngines;
@@ -15,11 +14,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that decisions do not depend on the order in which facts are inserted. */
-@Tag(TestLevel.SWEEPS)
 class InsertionOrderTest {
   private static final int SCENARIOS = Integer.getInteger("drover.scenarios", Sweeps.seedCount(15));
 

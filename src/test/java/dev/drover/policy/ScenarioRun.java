@@ -75,7 +75,10 @@ public record ScenarioRun(
     static final List<ScenarioRun> RUNS = runAll();
   }
 
-  /** Returns the results of all scenarios that ship with Drover, with the shipped rules. */
+  /**
+   * Returns the results of all scenarios that ship with Drover, with the shipped rules. The first
+   * call takes minutes, so the tests of each commit that need them belong to the default level.
+   */
   public static List<ScenarioRun> all() {
     return Shipped.RUNS;
   }
@@ -110,7 +113,8 @@ public record ScenarioRun(
     return new ScenarioRun(name, scenario, List.copyOf(asked), reports, scheduler);
   }
 
-  private static List<Path> files() {
+  /** Returns the files of all scenarios that ship with Drover. */
+  public static List<Path> files() {
     try (Stream<Path> files = Files.walk(FOLDER)) {
       return files
           .filter(file -> file.toString().endsWith(".yaml") && !file.endsWith("cluster.yaml"))

@@ -2,6 +2,7 @@ package dev.drover.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
 import dev.drover.levels.TestLevel;
 import dev.drover.loading.DefaultScheduler;
@@ -12,14 +13,16 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.EarlierFailures;
 import dev.drover.model.task.Task;
 import dev.drover.policy.ScenarioRun;
+import dev.drover.scheduler.IdlePeriodScheduler;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.simulator.reader.TestScenarioFiles;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +40,9 @@ class UpgradedDefaultsTest {
     private final Scenario scenario;
     private StepReport last;
 
+    /** Skips idle periods, but only on the way to the upgrade. */
+    private TransitionPlanner planner = new IdlePeriodScheduler(SCHEDULER)::decideWithAgentCalls;
+
     Run(Scenario file, int stepsBeforeUpgrade) {
       ClusterState state = file.cluster();
       scenario =
@@ -50,8 +56,9 @@ class UpgradedDefaultsTest {
               file.steps(),
               file.origin(),
               file.usesConnections());
-      simulator = new ScenarioSimulator(TestPlanners.withScores(SCHEDULER), scenario);
+      simulator = new ScenarioSimulator((asked, now) -> planner.plan(asked, now), scenario);
       file.steps().subList(0, stepsBeforeUpgrade).forEach(simulator::runUnchecked);
+      planner = SCHEDULER::decideWithAgentCalls;
       last = simulator.run(passing(Duration.ofSeconds(2)), List.of());
     }
 
@@ -203,10 +210,15 @@ class UpgradedDefaultsTest {
 
   @TestFactory
   @Tag(TestLevel.SWEEPS)
-  Stream<DynamicTest> upgradeChangesNothingAtTheEndOfAnyScenario() {
-    return ScenarioRun.all().stream()
-        .filter(run -> run.scenario().cluster().configuration().fileDefaults() != null)
-        .map(run -> DynamicTest.dynamicTest(run.name(), () -> assertUndisturbed(run.scenario())));
+  List<DynamicTest> upgradeChangesNothingAtTheEndOfAnyScenario() throws InputException {
+    List<DynamicTest> tests = new ArrayList<>();
+    for (Path file : ScenarioRun.files()) {
+      Scenario scenario = TestScenarioFiles.read(file);
+      if (scenario.cluster().configuration().fileDefaults() != null) {
+        tests.add(DynamicTest.dynamicTest(file.toString(), () -> assertUndisturbed(scenario)));
+      }
+    }
+    return tests;
   }
 
   /**
