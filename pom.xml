@@ -45,6 +45,8 @@
     <test.optimizingCompiler>-XX:FreqInlineSize=70 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=600</test.optimizingCompiler>
     <test.compiler>${test.quickCompiler}</test.compiler>
     <test.heap>-XX:InitialRAMPercentage=25</test.heap>
+    <!-- Java 24 counts these as experimental, and earlier releases ignore the option. -->
+    <test.smallObjects>-XX:+UnlockExperimentalVMOptions -XX:+UseCompactObjectHeaders</test.smallObjects>
     <test.threads>3</test.threads>
     <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
     <test.results>${project.build.directory}/test-results/${maven.build.timestamp}.jsonl</test.results>
@@ -644,6 +646,7 @@
       </activation>
       <properties>
         <test.compiler>${test.optimizingCompiler}</test.compiler>
+        <test.heap>-XX:InitialRAMPercentage=25 ${test.smallObjects}</test.heap>
       </properties>
     </profile>
     <profile>
@@ -670,8 +673,8 @@
       </activation>
       <properties>
         <test.compiler>${test.optimizingCompiler}</test.compiler>
-        <!-- The recorded scenarios and a search of the slots' model are in the heap at the same time. -->
-        <test.heap>-XX:InitialRAMPercentage=50 -XX:MaxRAMPercentage=50 -XX:+UseCompactObjectHeaders</test.heap>
+        <!-- A search of the slots' model keeps millions of states. -->
+        <test.heap>-XX:InitialRAMPercentage=50 -XX:MaxRAMPercentage=50 ${test.smallObjects}</test.heap>
         <test.threads>2</test.threads>
       </properties>
     </profile>
