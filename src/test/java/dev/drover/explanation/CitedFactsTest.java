@@ -11,6 +11,7 @@ import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.plan.SubjectExplanation.Cause;
 import dev.drover.model.status.ClusterState;
+import dev.drover.policy.Parallel;
 import dev.drover.policy.ScenarioRun;
 import dev.drover.policy.Sweeps;
 import dev.drover.scheduler.Scheduler;
@@ -46,7 +47,7 @@ class CitedFactsTest {
             .toList();
     List<String> citations = new ArrayList<>();
     List<String> superfluous =
-        endings.parallelStream().flatMap(ending -> findSuperfluous(ending, citations)).toList();
+        Parallel.toList(endings.stream().flatMap(ending -> findSuperfluous(ending, citations)));
     assertEquals("", String.join("\n", superfluous));
     assertTrue(citations.size() > 100, () -> "few facts are cited: " + citations);
   }

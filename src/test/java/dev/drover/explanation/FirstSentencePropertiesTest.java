@@ -14,6 +14,7 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.status.InstanceName;
+import dev.drover.policy.Parallel;
 import dev.drover.policy.ScenarioRun;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.WaitingPairExplanation;
@@ -35,12 +36,12 @@ class FirstSentencePropertiesTest {
   @Test
   void holdAfterEachStepOfTheShippedScenarios() {
     List<String> violations =
-        ScenarioRun.all().parallelStream()
-            .flatMap(run ->
-                run.reports().stream()
-                    .flatMap(step -> step.views().stream())
-                    .flatMap(view -> findViolations(run.name(), view.decision())))
-            .toList();
+        Parallel.toList(
+            ScenarioRun.all().stream()
+                .flatMap(run ->
+                    run.reports().stream()
+                        .flatMap(step -> step.views().stream())
+                        .flatMap(view -> findViolations(run.name(), view.decision()))));
     assertThat(violations).isEmpty();
   }
 

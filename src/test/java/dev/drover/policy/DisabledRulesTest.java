@@ -54,12 +54,13 @@ class DisabledRulesTest {
             .toList();
     assertThat(disabled).hasSizeGreaterThan(20);
     assertThat(
-            disabled.parallelStream()
-                .flatMap(rule ->
-                    findSilentFailures(scenario, TestRuleEngines.withoutRule(RULES, rule.name()))
-                        .stream()
-                        .map(failure -> "without `%s`: %s".formatted(rule.name(), failure)))
-                .toList())
+            Parallel.toList(
+                disabled.stream()
+                    .flatMap(rule ->
+                        findSilentFailures(
+                                scenario, TestRuleEngines.withoutRule(RULES, rule.name()))
+                            .stream()
+                            .map(failure -> "without `%s`: %s".formatted(rule.name(), failure)))))
         .isEmpty();
   }
 
@@ -69,9 +70,9 @@ class DisabledRulesTest {
     Scheduler withPolicy = ShippedRules.scheduler(RULES);
     assertThat(withPolicy.hasOwnRules()).isTrue();
     assertThat(
-            ScenarioRun.all().parallelStream()
-                .flatMap(run -> findDifferences(run, withPolicy).limit(1))
-                .toList())
+            Parallel.toList(
+                ScenarioRun.all().stream()
+                    .flatMap(run -> findDifferences(run, withPolicy).limit(1))))
         .isEmpty();
   }
 

@@ -98,10 +98,10 @@ class EveryRuleMattersTest {
     Map<String, Integer> line = new HashMap<>();
     ShippedRules.decidingRules().forEach(rule -> line.put(rule.name(), line.size()));
     List<RuleDescription> found =
-        ShippedRules.decidingRules().parallelStream()
-            .filter(bad)
-            .sorted(Comparator.comparing(rule -> line.get(rule.name())))
-            .toList();
+        Parallel.toList(
+            ShippedRules.decidingRules().stream()
+                .filter(bad)
+                .sorted(Comparator.comparing(rule -> line.get(rule.name()))));
     String named =
         found.stream()
             .map(rule -> rule.file() + ":" + rule.line() + ": `" + rule.name() + "`")

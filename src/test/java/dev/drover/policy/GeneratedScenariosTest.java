@@ -44,12 +44,11 @@ class GeneratedScenariosTest {
     LongStream seeds = only > 0 ? LongStream.of(only) : LongStream.rangeClosed(1, SCENARIOS);
     Map<Integer, Integer> decisionsByTransitions = new ConcurrentHashMap<>();
     List<String> violations =
-        seeds
-            .parallel()
-            .mapToObj(seed -> findViolations(seed, decisionsByTransitions))
-            .flatMap(List::stream)
-            .sorted()
-            .toList();
+        Parallel.toList(
+            seeds
+                .mapToObj(seed -> findViolations(seed, decisionsByTransitions))
+                .flatMap(List::stream)
+                .sorted());
     System.out.println(
         "generated scenarios: "
             + new TreeMap<>(decisionsByTransitions)

@@ -56,15 +56,14 @@ class InsertionOrderTest {
     Scheduler shuffled =
         ShippedRules.scheduler(TestRuleEngines.withShuffledFacts(ShippedRules.rules(), seed));
     Set<RecordedDecision> seen = ConcurrentHashMap.newKeySet();
-    return runs.parallel()
-        .flatMap(run ->
-            run.decisions().stream()
-                .filter(seen::add)
-                .filter(recorded ->
-                    !isSame(recorded, shuffled.explain(recorded.state(), recorded.now())))
-                .map(recorded -> run.name() + " at " + recorded.now() + " with seed " + seed))
-        .sorted()
-        .toList();
+    return Parallel.toList(
+        runs.flatMap(run ->
+                run.decisions().stream()
+                    .filter(seen::add)
+                    .filter(recorded ->
+                        !isSame(recorded, shuffled.explain(recorded.state(), recorded.now())))
+                    .map(recorded -> run.name() + " at " + recorded.now() + " with seed " + seed))
+            .sorted());
   }
 
   /** Compares two decisions. The order of derivations may differ. */

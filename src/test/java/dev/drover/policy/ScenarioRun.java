@@ -85,7 +85,7 @@ public record ScenarioRun(
 
   private static List<ScenarioRun> runAll() {
     Scheduler scheduler = ShippedRules.scheduler(ShippedRules.rules());
-    return files().parallelStream().map(file -> run(file, scheduler)).toList();
+    return Parallel.toList(files().stream().map(file -> run(file, scheduler)));
   }
 
   static ScenarioRun run(Path file, Scheduler scheduler) {

@@ -71,9 +71,9 @@ class SuggestedCommandsTest {
   @Test
   void eachCommandChangesTheOutcome() throws IOException {
     List<Suggestion> suggestions =
-        files().parallelStream().flatMap(file -> findSuggestions(file).stream()).toList();
+        Parallel.toList(files().stream().flatMap(file -> findSuggestions(file).stream()));
 
-    assertThat(suggestions.parallelStream().flatMap(each -> follow(each).stream()).toList())
+    assertThat(Parallel.toList(suggestions.stream().flatMap(each -> follow(each).stream())))
         .isEmpty();
     assertThat(suggestions.stream().flatMap(each -> each.commands.stream()).map(Remedy::kind))
         .contains(RemedyKind.REPAIR_AND_CLEAN_UP, RemedyKind.CONFIRM_FENCING);

@@ -56,6 +56,10 @@ class TidyTest {
               "src/test/.*",
               "Thread\\.sleep",
               "wait for what is to happen, or use a virtual clock"),
+          new Ban(
+              "src/test/java/(?!.*/Parallel\\.java).*",
+              "\\.parallel(Stream)?\\(\\)",
+              "use Parallel.toList, which leaves the common pool free"),
           new Ban(".*\\.java", "^import (static )?[\\w.]+\\.\\*;", "import what is used"),
           new Ban(
               SOURCES,
