@@ -8,10 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A way to a state. */
 record Trace(Move last, @Nullable Trace before) {
-  World end() {
-    return last.next();
-  }
-
   /** Tells the way in one line. The first tick, in which a member notices the loss, is second 0. */
   @Override
   public String toString() {
